@@ -4,7 +4,7 @@ import { join } from "node:path";
 
 import { startTestServer } from "@vclock/server";
 import { restoreData } from "@vclock/server/backup";
-import { NatsCluster, natsVersion, skipped } from "@vclock/toolkit/nats";
+import { isNatsFrom, NatsCluster, skipped } from "@vclock/toolkit/nats";
 import { expect, it, onTestFinished, vi } from "vitest";
 
 import { envOf, OwnCluster } from "./support/cluster.js";
@@ -201,7 +201,7 @@ it("changes nothing if --members-from names another cluster's folder, or the bac
   }
 }, 180_000);
 
-it.skipIf(natsVersion === undefined)(
+it.skipIf(!isNatsFrom(10))(
   `a site keeps the members that its workers' folders have${skipped}`,
   async () => {
     const team = new Team();

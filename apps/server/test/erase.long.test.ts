@@ -3,14 +3,14 @@ import { readdir, readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { type KeysReply, packValue, ValueTag } from "@vclock/protocol";
 import { receiptsListing } from "@vclock/protocol/internal";
-import { isNatsFrom } from "@vclock/toolkit/nats";
 import { describe, expect, it } from "vitest";
 import type { RunningServer } from "../src/start-server.js";
 import { TestAccess } from "./support/access.js";
 import { defaults, TestClient } from "./support/client.js";
 import { TestCluster } from "./support/cluster.js";
 import { TestIssuer } from "./support/issuer.js";
-import { ALL, Host, HOSTS } from "./support/transports.js";
+import { invitation, set, SPACE, texts } from "./support/spaces.js";
+import { ALL, Host, STAMPING_HOSTS } from "./support/transports.js";
 import { waitFor } from "./support/wait-for.js";
 
 const RULES = { write: ["users/{sub}/", "open/"], read: ["inbox/{sub}/"], spaces: "spaces/" };
@@ -28,8 +28,7 @@ async function put({ adminPort }: RunningServer, token: string, key: string, bod
   expect((await fetch(url, { method: "PUT", headers, body })).status).toBe(200);
 }
 
-// A site on NATS 2.9 has no stamps.
-describe.each(isNatsFrom(10) ? HOSTS : (["server"] as const))("at a %s", (kind) => {
+describe.each(STAMPING_HOSTS)("at a %s", (kind) => {
   it("erasing removes a user's keys, spaces and receipts, and nothing else", async () => {
     const issuer = await TestIssuer.start();
     const { server, root } = await Host.start(
@@ -105,6 +104,19 @@ describe.each(isNatsFrom(10) ? HOSTS : (["server"] as const))("at a %s", (kind) 
       `${other}/members/app:ann`,
     ]);
   });
+});
+
+it("erasing finds the ceiling that a failed join has left", async () => {
+  const issuer = await TestIssuer.start();
+  const issuers = { app: issuer.entry({ ...RULES, storageBytes: 1 }) };
+  const { server, root } = await Host.start("server", ADMINISTRATOR, {}, issuers);
+  const ann = await TestClient.withToken(server.port, issuer.token("ann"));
+  await set(root, invitation("s"), "writer");
+  expect(await set(ann, `${SPACE}join`, "s")).toMatchObject({ code: "store-full", applied: "no" });
+  const ceiling = `${SPACE}members/app:ann/ceiling`;
+  expect(await texts(root, ceiling)).toEqual(["up to admin"]);
+  await erase(server, "app:ann");
+  expect(await texts(root, ceiling)).toEqual([]);
 });
 
 it("at an older format, it deletes nothing unless it may delete shared spaces", async () => {

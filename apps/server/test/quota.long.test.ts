@@ -1,11 +1,9 @@
 /** Quotas at real servers and workers. */
-import { isNatsFrom } from "@vclock/toolkit/nats";
 import { describe, expect, it } from "vitest";
 import { TestIssuer } from "./support/issuer.js";
-import { FAR, Host, HOSTS, isFramed, NEAR, TRANSPORTS } from "./support/transports.js";
+import { FAR, Host, isFramed, NEAR, STAMPING_HOSTS, TRANSPORTS } from "./support/transports.js";
 
-// A site on NATS 2.9 has no stamps.
-describe.each(isNatsFrom(10) ? HOSTS : (["server"] as const))("at a %s", (kind) => {
+describe.each(STAMPING_HOSTS)("at a %s", (kind) => {
   it.each([FAR, NEAR])("each end user has a quota in %s, on every transport", async (part) => {
     const issuer = await TestIssuer.start();
     const app = issuer.entry({ write: [""], storageBytes: 150 });

@@ -1,11 +1,11 @@
 /** SPEC.md A-5, A-9 and A-10: links, a member's own keys, stepping down, and deleting a space. */
 import { readFileSync } from "node:fs";
 import { join as joinPath } from "node:path";
-import { formatDot, VersionVector } from "@vclock/clock";
-import type { ClientReply, KeysReply, ReadReply } from "@vclock/protocol";
+import { VersionVector } from "@vclock/clock";
+import type { ClientReply, KeysReply } from "@vclock/protocol";
 import { describe, expect, it, vi } from "vitest";
 import { TestAccess } from "./support/access.js";
-import { defaults, TestClient } from "./support/client.js";
+import { TestClient } from "./support/client.js";
 import { TestCluster } from "./support/cluster.js";
 import { TestIssuer } from "./support/issuer.js";
 import {
@@ -21,7 +21,7 @@ import {
   textOf,
   texts,
 } from "./support/spaces.js";
-import { ALL, Host, HOSTS } from "./support/transports.js";
+import { ALL, Host, STAMPING_HOSTS } from "./support/transports.js";
 
 const STEPPED_DOWN = `${SPACE}members/.stepped-down`;
 const DELETED = `${SPACE}members/.deleted`;
@@ -39,12 +39,7 @@ async function keysUnder(client: TestClient, prefix: string): Promise<string[]> 
   return (reply as KeysReply).keys.map(({ key }) => key);
 }
 
-async function dotOf(client: TestClient, key: string): Promise<string> {
-  const { versions } = (await client.read(key)) as ReadReply;
-  return versions.map(({ dot }) => formatDot(dot)).join();
-}
-
-describe.each(HOSTS)("at a %s", (kind) => {
+describe.each(STAMPING_HOSTS)("at a %s", (kind) => {
   it("a link raises a role that came from a link, but never one that an admin set", async () => {
     const { host, socket } = await start(kind);
     const [ann, bob] = [await socket("owner"), await socket("bob")];
@@ -71,7 +66,7 @@ describe.each(HOSTS)("at a %s", (kind) => {
     const writer = { id: "w", number: 1, isRepeat: true };
     expect(await says(set(bob, member("bob"), "none", { writer }))).toBe("ok");
     expect(await after("reader")).toBe(`app:bob was removed from ${SPACE}`);
-    expect(await says(set(ann, `${member("bob")}/choice`, "admin s1:1"))).toContain(
+    expect(await says(set(ann, `${member("bob")}/ceiling`, "up to admin"))).toContain(
       "only the servers",
     );
   });
@@ -239,7 +234,7 @@ it("a user at the quota can hand over, leave and delete", async () => {
   expect(await set(ann, `${SPACE}k`, "v")).toMatchObject({ code: "store-full" });
   expect(await says(set(ann, STEPPED_DOWN, "app:bob"))).toBe("ok");
   expect(await says(set(ann, member("owner"), "none"))).toBe("ok");
-  expect(await texts(host.root, `${member("owner")}/choice`)).toHaveLength(1);
+  expect(await texts(host.root, `${member("owner")}/ceiling`)).toEqual(["up to admin"]);
   expect(await says(set(bob, DELETED, "app:bob"))).toBe("ok");
 });
 
@@ -275,37 +270,26 @@ it("a backend empties only a space that it may write whole", async () => {
 });
 
 describe("in a cluster", () => {
-  async function startThree() {
+  async function startThree({ onDisk = false } = {}) {
     const issuer = await TestIssuer.start();
     const access = await TestAccess.of({ root: ALL }, { app: issuer.entry(OWN) });
-    const cluster = await TestCluster.start(3, { accessFile: access.path });
+    const cluster = await TestCluster.start(3, { accessFile: access.path, onDisk });
     const socket = (sub: string) =>
       TestClient.withToken(cluster.server("s1").port, issuer.token(sub));
     return { cluster, socket, ann: await socket("owner") };
   }
 
-  it("a user who disconnects while leaving can return", async () => {
-    const { socket, ann } = await startThree();
+  it("a user who leaves while the server takes a new id gets a reply, and can return", async () => {
+    const { cluster, socket, ann } = await startThree({ onDisk: true });
     await set(ann, invitation("s"), "writer");
+    await join(await socket("bob"), "s");
+    for (const name of ["s3", "s1"]) await cluster.stopOne(name);
+    const s1 = await cluster.startOne("s1");
+    const former = s1.node;
     const bob = await socket("bob");
-    await join(bob, "s");
-    // The socket closes behind the request, which needs no round before it is applied.
-    const leaving = { type: "update", key: member("bob"), value: textOf("none") } as const;
-    bob.post({ ...defaults({}), ...leaving, consistency: "one", returnVersions: false });
-    bob.close();
-    await vi.waitFor(
-      async () => expect(await texts(ann, member("bob"))).toEqual(["none"]),
-      PATIENT,
-    );
-    const again = await socket("bob");
-    await vi.waitFor(
-      async () =>
-        expect(await texts(ann, `${member("bob")}/choice`)).toEqual([
-          `admin ${await dotOf(ann, member("bob"))}`,
-        ]),
-      PATIENT,
-    );
-    expect(await join(again, "s")).toBe("ok");
+    expect(await says(set(bob, member("bob"), "none"))).toBe("ok");
+    expect(s1.node).not.toBe(former);
+    expect(await join(bob, "s")).toBe("ok");
   });
 
   it("no level lets an end user hand over, lock or empty a space without a majority", async () => {

@@ -22,7 +22,14 @@ import {
   textOf,
   texts,
 } from "./support/spaces.js";
-import { type Caller, Host, HOSTS, isFramed, TRANSPORTS } from "./support/transports.js";
+import {
+  type Caller,
+  Host,
+  HOSTS,
+  isFramed,
+  STAMPING_HOSTS,
+  TRANSPORTS,
+} from "./support/transports.js";
 
 const rules = {
   "comments/": { write: "author" },
@@ -303,7 +310,9 @@ describe.each(HOSTS)("at a %s", (kind) => {
     await host.reach(future);
     expect(await reading).toBe("ok");
   });
+});
 
+describe.each(STAMPING_HOSTS)("at a %s with stamps", (kind) => {
   it("lets a user join with an invitation, and return after leaving", async () => {
     const { host, socket } = await start(kind);
     const [ann, bob, admin] = [await socket("owner"), await socket("bob"), await socket("admin")];

@@ -48,7 +48,7 @@ export async function carryMembership(
   if (refusal !== undefined) throw new DataDirectoryError(refusal);
   if ([backup, ...memberships].every(({ containers }) => containers.size === 0)) return undefined;
   const node = freshNode(nameOfNode(identity.node));
-  const changes = planCarry(backup, memberships, (at) => ({ node, counter: at + 1 }));
+  const changes = planCarry(backup, memberships);
   for (const batch of carryBatches(store, changes, node, randomName())) await store.write(batch);
   return { ...paths, ...summarise(changes) };
 }

@@ -17,7 +17,6 @@ import {
 import {
   CLIENT_REQUESTS,
   isWrite,
-  memberOf,
   replyTooLarge,
   type SpaceStep,
   withTimeLeft,
@@ -225,9 +224,11 @@ export class Admission {
     const ids = new Set(kept.map(({ client, request }) => `${client}/${request.id}`));
     for (const client of this.#clients.values()) {
       if (KINDS[client.transport.kind].isInternal) continue;
-      this.fail(client, message, ({ id }) => !ids.has(`${client.handle}/${id}`));
+      // The replica knows the steps of a check by the handle of the check.
+      const isKept = (id: number): boolean =>
+        ids.has(`${client.waiting.get(id)?.check ?? client.handle}/${id}`);
+      this.fail(client, message, ({ id }) => !isKept(id));
     }
-    this.#checks.abortOrphans();
   }
 
   /** Fails all requests, including those that come later. */
@@ -348,10 +349,7 @@ export class Admission {
       const ask = (step: SpaceStep, check: ClientHandle) =>
         this.#step(client, waiting, step, check);
       const logged = loggingMembership(steps, request, session.user.name, this.#parts.log);
-      // If a user's leaving were cut off before its note, it would count as a removal (A-5).
-      const mustFinish = (step: SpaceStep): boolean =>
-        step.type === "update" && memberOf(step.key) === session.user.name;
-      this.#checks.start(waiting.check, { steps: logged, ask, done, mustFinish });
+      this.#checks.start(waiting.check, { steps: logged, ask, done });
     }
   }
 

@@ -3,7 +3,13 @@
  *
  * @see SPEC.md R-23
  */
-import { DELETED, presencePrefix, profileKey, textValue } from "@vclock/protocol/internal";
+import {
+  ceilingKey,
+  DELETED,
+  presencePrefix,
+  profileKey,
+  textValue,
+} from "@vclock/protocol/internal";
 import { type Ask, Operations } from "./operations.js";
 import { removeMember } from "./remove-member.js";
 import { entriesOf, membersOf, TERMS, type UserSpace } from "./user-spaces.js";
@@ -43,7 +49,8 @@ export async function prepareSpaces(
   const operations = new Operations(ask);
   for (const { space } of [...withFate("kept"), ...withFate("joined")]) {
     const presence = await entriesOf(ask, `${presencePrefix(space)}${user}/`);
-    for (const key of [profileKey(space, user), ...presence.map((each) => each.key)])
+    const own = [profileKey(space, user), ceilingKey(space, user)];
+    for (const key of [...own, ...presence.map((each) => each.key)])
       await operations.delete(key, { ...TERMS, context: undefined });
   }
   return locked;

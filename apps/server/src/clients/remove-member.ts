@@ -4,7 +4,7 @@
  * @see SPEC.md R-23
  */
 import type { KeyChange } from "@vclock/protocol";
-import { choiceKey, MEMBERS, STEPPED_DOWN, textValue } from "@vclock/protocol/internal";
+import { ceilingKey, MEMBERS, STEPPED_DOWN, textValue } from "@vclock/protocol/internal";
 import { type Ask, Operations } from "./operations.js";
 import { membersOf, TERMS, type UserSpace } from "./user-spaces.js";
 
@@ -47,6 +47,6 @@ function changesToRemove(found: UserSpace, user: string, heir: string | undefine
   if (isStepDown) set(space + STEPPED_DOWN, admin ?? heir ?? user);
   // Even after leaving, because a link would bring the user back.
   set(space + MEMBERS + user, "none");
-  set(choiceKey(space, user));
+  set(ceilingKey(space, user));
   return changes;
 }

@@ -4,6 +4,7 @@
  */
 import type { Version } from "@vclock/protocol";
 import {
+  ceilingKey,
   DELETED,
   INVITATIONS,
   memberOf,
@@ -20,7 +21,7 @@ import type { Ask } from "./operations.js";
 export const PAGE_KEYS = 200;
 export const TERMS = { consistency: "quorum", timeoutMs: 30_000, session: undefined } as const;
 
-/** A space that a user has created, or in which they have or had a role. */
+/** A space that a user has created, or that has a key for them among its members. */
 export interface UserSpace extends Pick<SpaceKey, "space" | "owner"> {
   /** The user's. A lock is left out of account, because an operator can lift it. */
   readonly standing: Standing;
@@ -39,13 +40,18 @@ export interface Entry {
 /** @param stem the setting `spaces` of the user's issuer */
 export async function spacesOf(ask: Ask, stem: string, user: string): Promise<UserSpace[]> {
   const found: UserSpace[] = [];
+  // A join that failed can leave the ceiling alone.
+  const keysIn = ({ space }: SpaceKey): string[] => [
+    space + MEMBERS + user,
+    ceilingKey(space, user),
+  ];
   for await (const spaces of allSpaces(ask, stem)) {
-    const [key = "", ...others] = spaces.map(({ space }) => space + MEMBERS + user);
+    const [key = "", ...others] = spaces.flatMap(keysIn);
     const reply = await ask({ type: "read", key, others, unmerged: true, ...TERMS });
     const entries = [{ key, versions: reply.versions }, ...(reply.others ?? [])];
     const present = new Set(entries.flatMap((each) => (each.versions.length > 0 ? each.key : [])));
     for (const each of spaces) {
-      if (each.owner === user || present.has(each.space + MEMBERS + user))
+      if (each.owner === user || keysIn(each).some((own) => present.has(own)))
         found.push(await readSpace(ask, each, user));
     }
   }

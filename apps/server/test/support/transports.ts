@@ -2,6 +2,7 @@
 import { connect } from "node:net";
 import { CausalContext, type VersionVector } from "@vclock/clock";
 import type { ClientRequest, WriteReply } from "@vclock/protocol";
+import { isNatsFrom } from "@vclock/toolkit/nats";
 import { onTestFinished } from "vitest";
 import type { UserEntry } from "../../src/access/access-list.js";
 import type { ServerOptions } from "../../src/config/options.js";
@@ -15,6 +16,8 @@ import { hasNats, keys, TestSite } from "./site.js";
 import { pause } from "./wait-for.js";
 
 export const HOSTS = hasNats ? (["server", "worker"] as const) : (["server"] as const);
+/** A site on NATS 2.9 has no stamps. */
+export const STAMPING_HOSTS = isNatsFrom(10) ? HOSTS : (["server"] as const);
 /** The transports that carry frames. */
 export const FRAMED = ["socket", "websocket"] as const;
 export const TRANSPORTS = [...FRAMED, "/v1", "/api"] as const;

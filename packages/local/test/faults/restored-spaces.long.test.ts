@@ -1,6 +1,6 @@
 /** The members of a space, after a restore. Most tests do not carry them over. @see SPEC.md A-11 */
 import { presencePrefix } from "@vclock/protocol/internal";
-import { describe, expect, it, vi } from "vitest";
+import { describe, expect, it } from "vitest";
 import { openFiles } from "../../src/files.js";
 import { openPresence } from "../../src/presence.js";
 import { openSpaces, type MemberRole } from "../../src/spaces.js";
@@ -277,8 +277,7 @@ describe.each([false, true])("when the restore keeps the members: %s", (keepsMem
     const backend = await team.backend();
     const lock = `${team.prefix}members/.deleted`;
     expect(await backend.get(lock)).toBe(keepsMembers ? "app:ann" : undefined);
-    // The first write makes a restored server take a new id, and fails.
-    await vi.waitFor(() => backend.delete(lock), 30_000);
+    await backend.delete(lock);
     await team.ann.sync();
     await team.ann.sync();
     expect(await backend.get(lock)).toBeUndefined();

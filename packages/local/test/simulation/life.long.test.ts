@@ -1,6 +1,6 @@
 /** Many seeds of a space that changes hands, and the canaries. `VC_LIFE_SEEDS` runs other seeds. */
-import { CausalContext, parseDot } from "@vclock/clock";
-import { choiceValue, isChoice, isWrite, STEPPED_DOWN, textIn } from "@vclock/protocol/internal";
+import { CausalContext } from "@vclock/clock";
+import { ceilingValue, isCeiling, isWrite, STEPPED_DOWN } from "@vclock/protocol/internal";
 import { it } from "vitest";
 import { expectCanary, testSeeds } from "./seeds.js";
 import { BOB, type SpaceHooks } from "./spaces/edge.js";
@@ -14,7 +14,7 @@ testSeeds("a former owner gets no more than the admins allow", SEEDS, simulateLi
 const CANARIES: readonly (readonly [string, number, string, SpaceHooks])[] = [
   [
     "leaving replaces what its check has not seen",
-    123,
+    126,
     "raised|removed",
     {
       step: (request, { asked }) =>
@@ -25,19 +25,29 @@ const CANARIES: readonly (readonly [string, number, string, SpaceHooks])[] = [
   ],
   [
     "leaving forgets the role that an admin set",
-    101,
+    108,
     "raised",
     {
-      step: (request) => {
-        if (request.type !== "update" || !isChoice(request.key)) return request;
-        const dot = parseDot(textIn(request.value)?.split(" ")[1] ?? "");
-        return { ...request, value: choiceValue("admin", dot) };
-      },
+      step: (request) =>
+        request.type === "update" && isCeiling(request.key)
+          ? { ...request, value: ceilingValue("admin") }
+          : request,
+    },
+  ],
+  [
+    "leaving loses its note",
+    7,
+    "lowered",
+    {
+      step: (request, { asked }) =>
+        isWrite(asked) && asked.writer && request.type === "update" && isCeiling(request.key)
+          ? { ...request, type: "delete" }
+          : request,
     },
   ],
   [
     "the creator's reads do not depend on the step-down",
-    3,
+    4,
     "removed",
     {
       step: (request, { asked }) =>
@@ -48,7 +58,7 @@ const CANARIES: readonly (readonly [string, number, string, SpaceHooks])[] = [
   ],
   [
     "emptying deletes only what the client has seen",
-    15,
+    25,
     "left over",
     {
       step: (request) =>

@@ -18,7 +18,7 @@ import {
   sourcesAmong,
   summarise,
 } from "@vclock/replica/internal";
-import { counterAfter, dotOfChange, partOf } from "@vclock/replica/site";
+import { counterAfter, partOf } from "@vclock/replica/site";
 import { attemptsWithin } from "../attempts.js";
 import type { Nats } from "../connection.js";
 import { NatsUnavailableError, SiteOptionError } from "../errors.js";
@@ -61,13 +61,13 @@ export async function carryMembership(
   if ([backup, ...memberships].every(({ containers }) => containers.size === 0)) return undefined;
   const { state } = await attemptsWithin()(() => nats.manager.streams.info(own.stream));
   const last = state.last_seq;
-  const changes = planCarry(backup, memberships, (at) => dotOfChange(own.site, last + 1 + at, 0));
+  const changes = planCarry(backup, memberships);
   const parts = parseDescription(own.config.description)?.parts ?? 1;
   for (const [at, { key, value, isSibling }] of changes.entries()) {
     const context = isSibling ? CausalContext.empty : undefined;
     const data = encodeLogEntry({ deps: backup.clock, changes: [{ key, value, context }] });
     const subject = entrySubject(own.name, partOf(key, parts), parts, "k");
-    // Choices name the dots of entries, so each entry must get exactly its number.
+    // The id is unique only if the entry gets exactly this number.
     const options = { msgID: `restore ${last + 1 + at}`, expect: { lastSequence: last + at } };
     await attemptsWithin()(() => nats.client.publish(subject, data, options));
   }

@@ -24,7 +24,7 @@ const USER = String.raw`[\w.@-]{1,64}:[!-.0-~]{1,190}`;
 const MEMBER_NAME = new RegExp(`^${USER}$`);
 const SPACE = new RegExp(String.raw`^(([^{]*)\{(${USER})/[\w-]{1,64}\})(?:\+(files|presence))?/`);
 const PROFILE = new RegExp(`^members/(${USER})/profile$`);
-const CHOICE = new RegExp(`^members/${USER}/choice$`);
+const CEILING = new RegExp(`^members/${USER}/ceiling$`);
 
 export const MEMBERS = "members/";
 export const INVITATIONS = "invitations/";
@@ -70,9 +70,9 @@ export function profileKey(space: string, user: string): string {
   return `${space}${MEMBERS}${user}/profile`;
 }
 
-/** Says which versions of a member's key they wrote themselves, by joining or leaving. */
-export function choiceKey(space: string, user: string): string {
-  return `${space}${MEMBERS}${user}/choice`;
+/** Keeps the role that an admin has set, when the member replaces it by joining or leaving. */
+export function ceilingKey(space: string, user: string): string {
+  return `${space}${MEMBERS}${user}/ceiling`;
 }
 
 /** Whether a text is the name of an end user, as `app:ann` is. */
@@ -91,8 +91,8 @@ export function profileOf(key: string): string | undefined {
   return PROFILE.exec(pathAmongMembers(key) ?? "")?.[1];
 }
 
-export function isChoice(key: string): boolean {
-  return CHOICE.test(pathAmongMembers(key) ?? "");
+export function isCeiling(key: string): boolean {
+  return CEILING.test(pathAmongMembers(key) ?? "");
 }
 
 /** Whether a key is this path in a space. Most keys cost no match. */

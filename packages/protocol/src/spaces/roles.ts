@@ -4,7 +4,7 @@
  * @see SPEC.md A-2
  */
 import { ValueTag, type Value } from "../messages/value.js";
-import { isChoice, isSpaceState, memberOf } from "./keys.js";
+import { isCeiling, isSpaceState, memberOf } from "./keys.js";
 
 /** From the weakest to the strongest. */
 export const ROLES = ["none", "reader", "writer", "admin"] as const;
@@ -56,5 +56,12 @@ export function lowersRole(
  */
 export function endsAccess(key: string, value: Value): boolean {
   if (memberOf(key) !== undefined) return roleIn(value) === "none";
-  return isSpaceState(key) || isChoice(key);
+  return isSpaceState(key) || isCeiling(key);
+}
+
+/**
+ * Whether a key is the ceiling of a user who has a role. It must fit wherever their leaving does.
+ */
+export function isCeilingOfMember(key: string, exists: (key: string) => boolean): boolean {
+  return isCeiling(key) && exists(key.slice(0, key.lastIndexOf("/")));
 }

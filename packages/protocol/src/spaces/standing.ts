@@ -3,14 +3,13 @@
  *
  * @see SPEC.md A-2, A-5, A-10
  */
-import { type Dot, formatDot } from "@vclock/clock";
 import type { Value } from "../messages/value.js";
-import { DELETED, MEMBERS, type SpaceKey, STEPPED_DOWN } from "./keys.js";
+import { ceilingKey, DELETED, MEMBERS, type SpaceKey, STEPPED_DOWN } from "./keys.js";
 import { type Role, roleIn, ROLES, weakestRole } from "./roles.js";
 import { textIn, textValue } from "./text.js";
 
 type Valued = { readonly value: Value };
-type Dotted = Valued & { readonly dot: Dot };
+type Stamped = Valued & { readonly user?: string | undefined };
 
 export interface Standing {
   /** `undefined` for a user who has never been a member. */
@@ -42,27 +41,28 @@ export function standingOf(
   return { role, isOwner: hasSteppedDown && role === "admin", ...state };
 }
 
-/** Says that a member wrote the version with this dot, and how far a link may raise them. */
-export function choiceValue(ceiling: Role, dot: Dot): Value {
-  return textValue(`${ceiling} ${formatDot(dot)}`);
+/** Not the bare role: an app of release c9607f31 would show the key as one more member. */
+export function ceilingValue(ceiling: Role): Value {
+  return textValue(ceilingText(ceiling));
 }
 
 /**
  * The strongest role that a link can give a user: the weakest that an admin has set, even if the
  * user has left or joined since.
- *
- * @param versions of the member's key
- * @param choices the versions of their `choiceKey`
  */
-export function ceilingOf(versions: readonly Dotted[], choices: readonly Valued[]): Role {
-  const chosen = new Set(choices.map(({ value }) => textIn(value)));
-  const ceilingOfOne = ({ dot, value }: Dotted): Role =>
-    ROLES.find((role) => chosen.has(`${role} ${formatDot(dot)}`)) ?? roleIn(value) ?? "none";
-  const ceilings = new Set(versions.map(ceilingOfOne));
+export function ceilingOf(
+  space: string,
+  user: string,
+  versionsOf: (key: string) => readonly Stamped[],
+): Role {
+  const notes = new Set(versionsOf(ceilingKey(space, user)).map(({ value }) => textIn(value)));
+  const noted = ROLES.find((role) => notes.has(ceilingText(role)));
+  const ceilingOfOne = (version: Stamped): Role =>
+    version.user === user && noted !== undefined ? noted : (roleIn(version.value) ?? "none");
+  const ceilings = new Set(versionsOf(space + MEMBERS + user).map(ceilingOfOne));
   return ROLES.find((role) => ceilings.has(role)) ?? "admin";
 }
 
-/** Whether a user has left, and was not removed. */
-export function hasLeft(versions: readonly Dotted[], choices: readonly Valued[]): boolean {
-  return weakestRole(versions) === "none" && ceilingOf(versions, choices) !== "none";
+function ceilingText(ceiling: Role): string {
+  return `up to ${ceiling}`;
 }

@@ -139,6 +139,15 @@ describe.each([
     expect(send("ann", 100, deleteOf("{t}", "new device"))).toMatchObject([DONE]);
   });
 
+  it("far above the quota, a member can still note their ceiling, which leaving needs", () => {
+    const { send } = start();
+    const keyIn = (id: string): string => `spaces/{app:bob/${id}}/members/app:ann`;
+    send("app:ann", undefined, updateOf("big", sized(400_000)));
+    send("app:bob", undefined, updateOf(keyIn("a"), "writer"));
+    const notes = ["a", "b"].map((id) => updateOf(`${keyIn(id)}/ceiling`, "up to writer"));
+    expect(send("app:ann", 100, ...notes)).toMatchObject([DONE, QUOTA]);
+  });
+
   it("deletes with ever new ids end at the reserve, unless they free room", () => {
     const { send, usage } = start();
     send("ann", 50_000, updateOf("a", sized(50_000)));

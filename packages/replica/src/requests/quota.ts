@@ -4,7 +4,7 @@
  * @see SPEC.md R-22
  */
 import type { Value } from "@vclock/protocol";
-import { endsAccess, lowersRole } from "@vclock/protocol/internal";
+import { endsAccess, isCeilingOfMember, lowersRole } from "@vclock/protocol/internal";
 import type { Container } from "../state/container.js";
 import type { Core } from "../state/core.js";
 import { chargeOf } from "../state/usage.js";
@@ -75,7 +75,10 @@ export function costOf(
     const replacesAll = freed.length === chargesOf(key, before).length;
     const isSmaller = replacesAll && freed.some((bytes) => added <= bytes);
     const isLess =
-      value === undefined || isSmaller || lowersRole(key, value, () => view(before, 0));
+      value === undefined ||
+      isSmaller ||
+      lowersRole(key, value, () => view(before, 0)) ||
+      isCeilingOfMember(key, (member) => state.container(member).length > 0);
     shrinks &&= isLess;
     usesReserve &&= isLess || endsAccess(key, value);
   }

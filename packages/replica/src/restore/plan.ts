@@ -3,21 +3,11 @@
  *
  * @see SPEC.md A-11
  */
-import { type Dot, dotsEqual } from "@vclock/clock";
+import { dotsEqual } from "@vclock/clock";
 import type { Value, Version } from "@vclock/protocol";
-import {
-  choiceKey,
-  choiceValue,
-  DELETED,
-  INVITATIONS,
-  memberOf,
-  ROLES,
-  type SpaceKey,
-  spaceKeyOf,
-} from "@vclock/protocol/internal";
+import { DELETED, INVITATIONS, type SpaceKey, spaceKeyOf } from "@vclock/protocol/internal";
 import { compareBytes } from "../bytes/compare-bytes.js";
 import { type Container, hasDot } from "../state/container.js";
-import { bare, stampedLike } from "../values/stamp.js";
 import type { Membership, StoredMembership } from "./membership.js";
 
 /** An update, or a delete without a value. Values keep their time, user and expiry. */
@@ -35,43 +25,20 @@ export interface CarriedSummary {
   readonly locked: readonly string[];
 }
 
-/**
- * @param replaced the stores of one or more servers, which may lag behind each other
- * @param dotAt the dot that the change at this position will get
- */
+/** @param replaced the stores of one or more servers, which may lag behind each other */
 export function planCarry(
   backup: Membership,
   replaced: readonly StoredMembership[],
-  dotAt: (position: number) => Dot,
 ): CarriedChange[] {
   const keys = new Set(
     [backup, ...replaced].flatMap(({ containers }) => Array.from(containers.keys())),
   );
-  const changes: CarriedChange[] = [];
-  const write = (key: string, values: readonly Value[]): void => {
-    changes.push({ key, value: values[0], isSibling: false });
-    for (const value of values.slice(1)) changes.push({ key, value, isSibling: true });
-  };
-  // A member's key sorts before their choice, so each choice is handled with its member.
-  const handled = new Set<string>();
-  for (const key of [...keys].sort()) {
-    if (handled.has(key)) continue;
+  return [...keys].sort().flatMap((key): CarriedChange[] => {
     const versions = survivors(key, backup, replaced);
-    const isChanged = !isSame(versions, backup.containers.get(key));
-    const first = changes.length;
-    if (isChanged) write(key, versions.map(valueOf));
-    const member = memberOf(key);
-    if (member === undefined) continue;
-    const choice = choiceKey((spaceKeyOf(key) as SpaceKey).space, member);
-    handled.add(choice);
-    const choices = survivors(choice, backup, replaced);
-    if (!isChanged && isSame(choices, backup.containers.get(choice))) continue;
-    const values = versions.flatMap(({ dot }, at) =>
-      renamed(choices, dot, isChanged ? dotAt(first + at) : dot),
-    );
-    if (values.length > 0 || backup.containers.has(choice)) write(choice, values);
-  }
-  return changes;
+    if (isSame(versions, backup.containers.get(key))) return [];
+    if (versions.length === 0) return [{ key, value: undefined, isSibling: false }];
+    return versions.map(({ value }, at) => ({ key, value, isSibling: at > 0 }));
+  });
 }
 
 export function summarise(changes: readonly CarriedChange[]): CarriedSummary {
@@ -81,7 +48,7 @@ export function summarise(changes: readonly CarriedChange[]): CarriedSummary {
   for (const { key, value } of keys) {
     const { space, path = "" } = spaceKeyOf(key) as SpaceKey;
     if (path === DELETED && value !== undefined) locked.push(space);
-    // A choice is part of the change to its member's role.
+    // A ceiling is part of the change to its member's role.
     if (path.split("/").length === 2) count++;
   }
   return { changes: count, locked };
@@ -118,14 +85,6 @@ function survivors(
   return witnesses.flatMap(({ versions }) => versions);
 }
 
-/** The choices that name a version, with the dot that this version has after the restore. */
-function renamed(choices: Container, from: Dot, to: Dot): Value[] {
-  return choices.flatMap((choice) => {
-    const role = ROLES.find((each) => isSameValue(choiceValue(each, from), bare(choice.value)));
-    return role === undefined ? [] : stampedLike(choiceValue(role, to), [choice]);
-  });
-}
-
 function isSame(a: Container, b: Container = []): boolean {
   const isInB = ({ dot, value }: Version): boolean =>
     b.some((other) => dotsEqual(dot, other.dot) && isSameValue(value, other.value));
@@ -134,8 +93,4 @@ function isSame(a: Container, b: Container = []): boolean {
 
 function isSameValue(a: Value, b: Value): boolean {
   return a.tag === b.tag && compareBytes(a.bytes, b.bytes) === 0;
-}
-
-function valueOf({ value }: Version): Value {
-  return value;
 }

@@ -137,7 +137,7 @@ function requiredStem(access: Access, user: string): string {
 function spacesDocument(user: string, spaces: readonly UserSpace[]): object {
   const documentOf = (found: UserSpace): object => {
     const { space, standing, isLocked, links } = found;
-    const role = isOwner(found, user) ? "owner" : standing.role;
+    const role = isOwner(found, user) ? "owner" : (standing.role ?? "none");
     return { prefix: space, role, isLocked, members: membersDocument(found), links: links.length };
   };
   return { user, spaces: spaces.map(documentOf) };

@@ -6,16 +6,13 @@
  */
 import { CausalContext, dotsEqual, VersionVector } from "@vclock/clock";
 import {
-  choiceKey,
   DELETED,
-  hasLeft,
   hasPath,
   INVITATIONS,
   isWeaker,
   memberOf,
   type Role,
   roleIn,
-  type SpaceKey,
   spaceKeyOf,
   STEPPED_DOWN,
   weakestRole,
@@ -111,11 +108,7 @@ function keepRole(
   if (role === undefined || version === undefined || !deciding.every(isLost)) return;
   const isSentAgain = changes.some(({ dot }) => dot && dotsEqual(dot, version.dot));
   if (isSentAgain || lost.some((each) => isWeaker(lostRole(each), role))) return;
-  const { space } = spaceKeyOf(key) as SpaceKey;
-  const choices = draft.row(choiceKey(space, member)).versions;
-  // Earlier releases store no choices.
-  const isChoice =
-    role === "none" && choices.length > 0 ? hasLeft(versions, choices) : version.user === member;
+  const isChoice = version.user === member;
   const old = (fresh.get(key) ?? []).filter((each) => isIn(safe, each)).map(({ dot }) => dot);
   const context = CausalContext.of(VersionVector.empty, old);
   const isReplaced = changes.some((each) => each.context.covers(version.dot));

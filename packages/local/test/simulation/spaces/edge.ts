@@ -11,6 +11,7 @@ import {
   CAPABILITIES,
   checkSpaces,
   DEVICES,
+  endsAccess,
   isWrite,
   prefixesOf,
   roleIn,
@@ -118,7 +119,7 @@ export class SpaceEdge {
       }
       const step = this.#hooks.step?.(next.value, checking) ?? next.value;
       if (step.type.endsWith("Reply")) return answered(step as ClientReply);
-      const needsRoom = step.type === "update" && roleIn(step.value) !== "none";
+      const needsRoom = step.type === "update" && !endsAccess(step.key, step.value);
       if (!(needsRoom && this.full.has(user)))
         return void servers.ask(server, step as ClientRequest, user, answered);
       history.count("quota");

@@ -39,6 +39,7 @@ class Life {
   #tried: Role = "admin";
   /** The weakest of those that a server has taken. */
   #ceiling: Role = "admin";
+  #hasTriedLock = false;
   /** Whether Ann's session has a removal or the lock. */
   #isShutOut = false;
   /** The keys that were confirmed at `quorum`, and those of them that an emptying must remove. */
@@ -79,7 +80,9 @@ class Life {
     choices.find(([weight]) => (dice -= weight) < 0)?.[1]();
   }
 
-  /** After healing, no link takes Bob above what Ann has set, and an emptied space is empty. */
+  /**
+   * After healing, a link gives Bob exactly what Ann has left him, and an emptied space is empty.
+   */
   async finish(): Promise<void> {
     const { history } = this.#world;
     this.#bob.ask({ ...JOINING, consistency: "quorum" });
@@ -88,6 +91,8 @@ class Life {
     history.count(`Bob ends as ${role}`);
     if (role !== undefined && isWeaker(this.#ceiling, role) && this.#emptied.length === 0)
       fail("raised", `Ann set ${this.#ceiling}, and Bob is ${role}`);
+    if (role !== undefined && isWeaker(role, this.#tried) && !this.#hasTriedLock)
+      fail("lowered", `Ann tried no less than ${this.#tried}, and Bob is ${role}`);
     for (const key of this.#emptied)
       if ((await this.#backend.read(key)).versions.length > 0) fail("left over", key);
     for (let round = 0; round < 10; round++) this.#pry();
@@ -123,6 +128,7 @@ class Life {
   }
 
   #delete(): void {
+    this.#hasTriedLock = true;
     this.#ask(this.#ann, update(SPACE + DELETED, ANN), "Ann locks", () => {
       const before = [...this.#confirmed];
       const request = { type: "delete", key: SPACE + CONTENTS, consistency: "quorum" };

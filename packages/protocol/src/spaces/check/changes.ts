@@ -7,7 +7,7 @@ import type { KeyChange } from "../../messages/client-messages.js";
 import {
   DELETED,
   INVITATIONS,
-  isChoice,
+  isCeiling,
   isMemberName,
   isMembership,
   JOIN,
@@ -59,7 +59,7 @@ export function faultOf(change: Change, key: SpaceKey, user: string): string | u
   if (path === STEPPED_DOWN || path === DELETED) return faultOfState(change, key, user);
   const whose = profileOf(change.key);
   if (whose !== undefined) return faultOfOwn(change, whose === user, "profile", PROFILE_BYTES_MAX);
-  if (isChoice(change.key)) return "only the servers write this key";
+  if (isCeiling(change.key)) return "only the servers write this key";
   if (memberOf(change.key) === undefined)
     return `${JSON.stringify(path.slice(MEMBERS.length))} is not the name of an end user, such as app:ann`;
   const isRole = change.value !== undefined && roleIn(change.value) !== undefined;

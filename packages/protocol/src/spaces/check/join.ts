@@ -8,7 +8,7 @@ import type { WriteRequest } from "../../messages/client-requests.js";
 import type { ErrorReply, UpdateRequest } from "../../messages/client-messages.js";
 import type { Version } from "../../messages/value.js";
 import {
-  choiceKey,
+  ceilingKey,
   INVITATIONS,
   isMemberName,
   MEMBERS,
@@ -16,12 +16,12 @@ import {
   STEPPED_DOWN,
 } from "../keys.js";
 import { isWeaker, type Role, weakestRole } from "../roles.js";
-import { standingKeys, standingOf } from "../standing.js";
+import { ceilingOf, standingKeys, standingOf } from "../standing.js";
 import { textIn, textValue } from "../text.js";
 import { changesOf } from "./changes.js";
 import { deletion, type Guard, removal, type View } from "./guard.js";
 import type { SpaceSteps } from "./steps.js";
-import { apply, ceilingIn, dotAt, noteChoice } from "./write.js";
+import { apply, noteOfCeiling } from "./write.js";
 
 /** `undefined` unless the request is nothing but an update with a short text. */
 export function secretIn(request: WriteRequest): string | undefined {
@@ -39,7 +39,7 @@ export function* join(
   const { user, hash } = guard.applicant;
   const { space } = key;
   const invitation = space + INVITATIONS + hash(secret);
-  const keys = [...standingKeys(key, user), choiceKey(space, user), invitation];
+  const keys = [...standingKeys(key, user), ceilingKey(space, user), invitation];
   const view = yield* guard.look(keys, asked.session, asked.consistency);
   if ("type" in view) return view;
   const { role = "none", isDeleted, hasSteppedDown } = standingOf(key, user, view.versionsOf);
@@ -54,13 +54,13 @@ export function* join(
     const message = "the invitation is unknown, has expired, or was withdrawn";
     return guard.deny({ message, detail: "not-a-member" });
   }
-  const allowed = weakerOf(offered, ceilingIn(view, space, user));
+  const ceiling = ceilingOf(space, user, view.versionsOf);
+  const allowed = weakerOf(offered, ceiling);
   if (allowed === "none") return guard.deny(removal(user, space));
   const value = textValue(isWeaker(role, allowed) ? allowed : role);
   const own = { key: space + MEMBERS + user, value, context: CausalContext.of(view.clock) };
-  const reply = yield* apply(guard, { ...asked, ...own }, view);
-  yield* noteChoice(guard, asked, key, view, dotAt(reply, 0));
-  return reply;
+  const note = noteOfCeiling(key, user, ceiling, view);
+  return yield* apply(guard, { ...asked, ...own }, view, [note]);
 }
 
 /**
@@ -77,10 +77,10 @@ function* areAdmins(
   if (authors.some(guard.applicant.isBanned)) return false;
   const hasSteppedDown = versionsOf(space + STEPPED_DOWN).length > 0;
   const members = authors.filter((author) => author !== owner || hasSteppedDown);
-  const keys = members.flatMap((author) => [space + MEMBERS + author, choiceKey(space, author)]);
+  const keys = members.flatMap((author) => [space + MEMBERS + author, ceilingKey(space, author)]);
   const view = yield* guard.look(keys, clock, "one");
   if ("type" in view) return view;
-  return members.every((author) => ceilingIn(view, space, author) === "admin");
+  return members.every((author) => ceilingOf(space, author, view.versionsOf) === "admin");
 }
 
 function weakerOf(role: Role, other: Role): Role {

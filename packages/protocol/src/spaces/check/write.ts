@@ -3,17 +3,13 @@
  *
  * @see SPEC.md A-3, A-4, A-10
  */
-import { CausalContext, type Dot, type VersionVector } from "@vclock/clock";
+import { CausalContext } from "@vclock/clock";
 import type { WriteRequest } from "../../messages/client-requests.js";
-import type {
-  ClientReply,
-  ErrorReply,
-  KeyChange,
-  WriteReply,
-} from "../../messages/client-messages.js";
-import { choiceKey, DELETED, memberOf, MEMBERS, type SpaceKey, STEPPED_DOWN } from "../keys.js";
+import type { Value } from "../../messages/value.js";
+import type { ErrorReply, KeyChange, WriteReply } from "../../messages/client-messages.js";
+import { ceilingKey, DELETED, memberOf, MEMBERS, type SpaceKey, STEPPED_DOWN } from "../keys.js";
 import { type Role, roleIn, weakestRole } from "../roles.js";
-import { ceilingOf, choiceValue } from "../standing.js";
+import { ceilingOf, ceilingValue } from "../standing.js";
 import { textIn, textValue } from "../text.js";
 import { changesOf, faultOf, faultOfBackend, isLeaving, roleNeeded } from "./changes.js";
 import { type Demand, type Guard, joined, type View } from "./guard.js";
@@ -23,6 +19,13 @@ import type { SpaceSteps } from "./steps.js";
 interface Guarded {
   readonly change: KeyChange;
   readonly key: SpaceKey;
+}
+
+/** An update that the server makes for a request, before the request itself. */
+interface Preparation {
+  readonly key: string;
+  readonly value: Value;
+  readonly context: CausalContext | undefined;
 }
 
 export function* write(guard: Guard, asked: WriteRequest): SpaceSteps {
@@ -54,18 +57,19 @@ export function* write(guard: Guard, asked: WriteRequest): SpaceSteps {
     faultIn,
   });
   if ("type" in view) return view;
-  const session = yield* stepDown(guard, asked, stepDowns, view);
-  if (session !== undefined && "type" in session) return session;
+  const preparations = [
+    ...stepDowns
+      .filter((key) => view.versionsOf(key).length === 0)
+      .map((key) => ({ key, value: textValue(user), context: undefined })),
+    ...guarded.flatMap((each) => ceilingBefore(each, user, view)),
+  ];
   const contextOf = (change: KeyChange): CausalContext | undefined => {
     const key = keys.get(change.key);
     return key === undefined ? change.context : contextFor({ change, key }, user, view);
   };
   const others = asked.others?.map((other) => ({ ...other, context: contextOf(other) }));
-  const request = { ...asked, session, context: contextOf(changes[0] as KeyChange), others };
-  const reply = yield* apply(guard, request, view);
-  for (const { change, key } of guarded.filter((each) => isLeaving(each.change, user)))
-    yield* noteChoice(guard, asked, key, view, dotAt(reply, changes.indexOf(change)));
-  return reply;
+  const request = { ...asked, context: contextOf(changes[0] as KeyChange), others };
+  return yield* apply(guard, request, view, preparations);
 }
 
 /** A backend that removes an owner makes them step down. The removal alone would have no effect. */
@@ -80,66 +84,55 @@ function stepDownsFor(
   });
 }
 
-/** Writes those of these keys that are absent. @returns the session for the request itself */
-function* stepDown(
-  guard: Guard,
-  { id, consistency, session, timeoutMs }: WriteRequest,
-  keys: readonly string[],
-  view: View,
-): SpaceSteps<VersionVector | ErrorReply | undefined> {
-  const value = textValue(guard.applicant.user);
-  const terms = { id, consistency, session, timeoutMs, returnVersions: false };
-  let seen = session;
-  for (const key of keys.filter((each) => view.versionsOf(each).length === 0)) {
-    const step = { type: "update", key, value, context: undefined, ...terms } as const;
-    const reply = (yield step) as WriteReply | ErrorReply;
-    if (reply.type === "errorReply") return { ...reply, applied: "no", dot: undefined };
-    seen = joined(seen, reply.clock);
-  }
-  return seen;
+/**
+ * An admin who sets their own role sets their ceiling with it. A member who leaves keeps theirs.
+ */
+function ceilingBefore({ change, key }: Guarded, user: string, view: View): Preparation[] {
+  if (memberOf(change.key) !== user) return [];
+  const role = (change.value && roleIn(change.value)) ?? "none";
+  const ceiling = role === "none" ? ceilingOf(key.space, user, view.versionsOf) : role;
+  // A removal is never replaced by its member, so it needs no note.
+  return ceiling === "none" ? [] : [noteOfCeiling(key, user, ceiling, view)];
 }
 
 /**
- * An applied write is never denied afterwards. If the user may no longer read, the reply omits the
- * siblings.
+ * The note comes before each write of a user's own key, so no failure can separate that write from
+ * it. Even an unchanged ceiling is written again, because it must survive a concurrent, higher one.
  */
-export function* apply(guard: Guard, request: WriteRequest, checked: View): SpaceSteps {
-  const reply = (yield request) as WriteReply | ErrorReply;
+export function noteOfCeiling(
+  { space }: SpaceKey,
+  user: string,
+  ceiling: Role,
+  checked: View,
+): Preparation {
+  const context = CausalContext.of(checked.clock);
+  return { key: ceilingKey(space, user), value: ceilingValue(ceiling), context };
+}
+
+/**
+ * Makes the preparations, and then the write, which depends on them. An applied write is never
+ * denied afterwards. If the user may no longer read, the reply omits the siblings.
+ */
+export function* apply(
+  guard: Guard,
+  request: WriteRequest,
+  checked: View,
+  preparations: readonly Preparation[],
+): SpaceSteps {
+  const { id, consistency, timeoutMs } = request;
+  let { session } = request;
+  for (const preparation of preparations) {
+    const terms = { id, consistency, session, timeoutMs, returnVersions: false };
+    const reply = (yield { type: "update", ...preparation, ...terms }) as WriteReply | ErrorReply;
+    if (reply.type === "errorReply") return { ...reply, applied: "no", dot: undefined };
+    session = joined(session, reply.clock);
+  }
+  const reply = (yield { ...request, session }) as WriteReply | ErrorReply;
   if (reply.type === "errorReply" || reply.versions === undefined) return reply;
   const after = yield* guard.admit(guard.toRead(), checked.clock.merge(reply.clock));
   if (!("type" in after)) return reply;
   const blank = <T>(outcome: T): T => ({ ...outcome, versions: [] });
   return blank({ ...reply, others: reply.others?.map(blank) });
-}
-
-/**
- * Notes that the user wrote this version of their key themselves. If that fails, the version counts
- * as set by an admin, which gives no one more rights.
- */
-export function* noteChoice(
-  guard: Guard,
-  { id, consistency, timeoutMs }: WriteRequest,
-  { space }: SpaceKey,
-  checked: View,
-  dot: Dot | undefined,
-): SpaceSteps<void> {
-  const { user } = guard.applicant;
-  const ceiling = ceilingIn(checked, space, user);
-  // A repeat gets the dot of its first attempt, and must not replace the note of a later choice.
-  if (dot === undefined || checked.clock.covers(dot) || ceiling === "none") return;
-  const note = { key: choiceKey(space, user), value: choiceValue(ceiling, dot) };
-  const terms = { id, consistency, session: checked.clock, timeoutMs, returnVersions: false };
-  yield { type: "update", ...note, context: CausalContext.of(checked.clock), ...terms };
-}
-
-export function ceilingIn({ versionsOf }: View, space: string, user: string): Role {
-  return ceilingOf(versionsOf(space + MEMBERS + user), versionsOf(choiceKey(space, user)));
-}
-
-/** The dot of one change of a write. An error names only the first. */
-export function dotAt(reply: ClientReply, index: number): Dot | undefined {
-  if (index === 0) return "dot" in reply ? reply.dot : undefined;
-  return reply.type === "writeReply" ? reply.others?.[index - 1]?.dot : undefined;
 }
 
 function keysToRead({ change, key }: Guarded, user: string): string[] {
@@ -148,7 +141,7 @@ function keysToRead({ change, key }: Guarded, user: string): string[] {
   if (path === STEPPED_DOWN) return [space + MEMBERS + textIn(change.value)];
   if (member === undefined) return [];
   const keys = [change.key];
-  if (member === user) keys.push(choiceKey(space, user));
+  if (member === user) keys.push(ceilingKey(space, user));
   if (member === owner) keys.push(space + STEPPED_DOWN);
   return keys;
 }
@@ -181,6 +174,6 @@ function contextFor({ change, key }: Guarded, user: string, view: View): CausalC
   if (memberOf(change.key) === undefined) return context;
   const checked = CausalContext.of(view.clock);
   if (isLeaving(change, user))
-    return ceilingIn(view, key.space, user) === "none" ? CausalContext.empty : checked;
+    return ceilingOf(key.space, user, view.versionsOf) === "none" ? CausalContext.empty : checked;
   return value && roleIn(value) === "none" ? undefined : (context ?? checked);
 }
