@@ -257,6 +257,42 @@ it("a step-down waits for format 6, and raises the store to it", async () => {
   expect(JSON.parse(stored).version).toBe(6);
 });
 
+it("while format 5 is held, a user joins without a note, and an earlier note ends", async () => {
+  const issuer = await TestIssuer.start();
+  const access = await TestAccess.of({ root: ALL }, { app: issuer.entry(OWN) });
+  const options = { accessFile: access.path };
+  const cluster = await TestCluster.start(1, { ...options, onDisk: true });
+  const socket = (sub: string) =>
+    TestClient.withToken(cluster.server("s1").port, issuer.token(sub));
+  const formatAfterJoin = async (hold: { holdFormat?: number }) => {
+    await cluster.stopOne("s1");
+    cluster.options = { ...options, ...hold };
+    await cluster.startOne("s1");
+    await cluster.ready();
+    const ann = await socket("owner");
+    await set(ann, invitation("s"), "writer");
+    expect(await join(await socket("bob"), "s")).toBe("ok");
+    const stored = readFileSync(joinPath(cluster.dataDir("s1") ?? "", "vclock-store.json"), "utf8");
+    return [JSON.parse(stored).version, await texts(ann, `${member("bob")}/ceiling`)];
+  };
+  expect(await formatAfterJoin({ holdFormat: 5 })).toEqual([4, []]);
+  expect(await formatAfterJoin({})).toEqual([6, ["up to writer"]]);
+  expect(await formatAfterJoin({ holdFormat: 5 })).toEqual([6, []]);
+});
+
+it("an admin's links end with their self-demotion, but not if it is refused", async () => {
+  const { socket } = await start("server", {}, { storageBytes: 10_000 });
+  const bob = await socket("bob");
+  await set(await socket("owner"), invitation("hers"), "admin");
+  await join(bob, "hers");
+  await set(bob, invitation("his"), "writer");
+  const others = [{ key: `${SPACE}large`, value: textOf("x".repeat(20_000)) }];
+  expect(await set(bob, member("bob"), "reader", { others })).toMatchObject({ applied: "no" });
+  expect(await join(await socket("cy"), "his")).toBe("ok");
+  expect(await says(set(bob, member("bob"), "reader"))).toBe("ok");
+  expect(await join(await socket("dee"), "his")).toContain("the invitation is unknown");
+});
+
 it("a backend empties only a space that it may write whole", async () => {
   const issuer = await TestIssuer.start();
   const users = { roster: { write: [SPACE] } };

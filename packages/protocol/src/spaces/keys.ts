@@ -91,6 +91,11 @@ export function profileOf(key: string): string | undefined {
   return PROFILE.exec(pathAmongMembers(key) ?? "")?.[1];
 }
 
+/** Whether a key needs format 6 (SPEC.md R-19). */
+export function needsSpaceFormat(key: string): boolean {
+  return isSpaceState(key) || isCeiling(key);
+}
+
 export function isCeiling(key: string): boolean {
   return CEILING.test(pathAmongMembers(key) ?? "");
 }

@@ -58,10 +58,3 @@ export function endsAccess(key: string, value: Value): boolean {
   if (memberOf(key) !== undefined) return roleIn(value) === "none";
   return isSpaceState(key) || isCeiling(key);
 }
-
-/**
- * Whether a key is the ceiling of a user who has a role. It must fit wherever their leaving does.
- */
-export function isCeilingOfMember(key: string, exists: (key: string) => boolean): boolean {
-  return isCeiling(key) && exists(key.slice(0, key.lastIndexOf("/")));
-}

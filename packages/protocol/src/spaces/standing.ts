@@ -4,8 +4,8 @@
  * @see SPEC.md A-2, A-5, A-10
  */
 import type { Value } from "../messages/value.js";
-import { ceilingKey, DELETED, MEMBERS, type SpaceKey, STEPPED_DOWN } from "./keys.js";
-import { type Role, roleIn, ROLES, weakestRole } from "./roles.js";
+import { ceilingKey, DELETED, isCeiling, MEMBERS, type SpaceKey, STEPPED_DOWN } from "./keys.js";
+import { isWeaker, type Role, roleIn, ROLES, weakestRole } from "./roles.js";
 import { textIn, textValue } from "./text.js";
 
 type Valued = { readonly value: Value };
@@ -57,10 +57,19 @@ export function ceilingOf(
 ): Role {
   const notes = new Set(versionsOf(ceilingKey(space, user)).map(({ value }) => textIn(value)));
   const noted = ROLES.find((role) => notes.has(ceilingText(role)));
-  const ceilingOfOne = (version: Stamped): Role =>
-    version.user === user && noted !== undefined ? noted : (roleIn(version.value) ?? "none");
+  const ceilingOfOne = (version: Stamped): Role => {
+    const role = roleIn(version.value) ?? "none";
+    // A note below the role is from a self-demotion that has not been applied.
+    return version.user === user && noted !== undefined && isWeaker(role, noted) ? noted : role;
+  };
   const ceilings = new Set(versionsOf(space + MEMBERS + user).map(ceilingOfOne));
   return ROLES.find((role) => ceilings.has(role)) ?? "admin";
+}
+
+/** Whether an update notes the ceiling of a user who has a role. It fits wherever leaving does. */
+export function notesCeiling(key: string, value: Value, exists: (key: string) => boolean): boolean {
+  const isNote = isCeiling(key) && ROLES.some((role) => textIn(value) === ceilingText(role));
+  return isNote && exists(key.slice(0, key.lastIndexOf("/")));
 }
 
 function ceilingText(ceiling: Role): string {

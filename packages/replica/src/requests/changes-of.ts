@@ -3,7 +3,7 @@ import type { CausalContext } from "@vclock/clock";
 import type { Value } from "@vclock/protocol";
 import {
   isRetryValue,
-  isSpaceState,
+  needsSpaceFormat,
   valueKeepingTtl,
   type WriteRequest,
 } from "@vclock/protocol/internal";
@@ -73,8 +73,8 @@ export function keepsTtl(request: WriteRequest): boolean {
 }
 
 function setsSpaceState({ type, key, others = [] }: WriteRequest): boolean {
-  if (type === "update" && isSpaceState(key)) return true;
-  return others.some((other) => other.value !== undefined && isSpaceState(other.key));
+  if (type === "update" && needsSpaceFormat(key)) return true;
+  return others.some((other) => other.value !== undefined && needsSpaceFormat(other.key));
 }
 
 function isReserved(value: Value | undefined): boolean {

@@ -146,6 +146,10 @@ describe.each([
     send("app:bob", undefined, updateOf(keyIn("a"), "writer"));
     const notes = ["a", "b"].map((id) => updateOf(`${keyIn(id)}/ceiling`, "up to writer"));
     expect(send("app:ann", 100, ...notes)).toMatchObject([DONE, QUOTA]);
+    const large = updateOf(`${keyIn("a")}/ceiling`, sized(1_000));
+    const sibling = { ...notes[0]!, context: CausalContext.empty };
+    for (const other of [large, sibling])
+      expect(send("app:ann", 100, other)).toMatchObject([QUOTA]);
   });
 
   it("deletes with ever new ids end at the reserve, unless they free room", () => {

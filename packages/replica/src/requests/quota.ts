@@ -4,7 +4,7 @@
  * @see SPEC.md R-22
  */
 import type { Value } from "@vclock/protocol";
-import { endsAccess, isCeilingOfMember, lowersRole } from "@vclock/protocol/internal";
+import { endsAccess, lowersRole, notesCeiling } from "@vclock/protocol/internal";
 import type { Container } from "../state/container.js";
 import type { Core } from "../state/core.js";
 import { chargeOf } from "../state/usage.js";
@@ -78,7 +78,7 @@ export function costOf(
       value === undefined ||
       isSmaller ||
       lowersRole(key, value, () => view(before, 0)) ||
-      isCeilingOfMember(key, (member) => state.container(member).length > 0);
+      (replacesAll && notesCeiling(key, value, (member) => state.container(member).length > 0));
     shrinks &&= isLess;
     usesReserve &&= isLess || endsAccess(key, value);
   }

@@ -33,12 +33,12 @@ export const SPACE_CANARIES: readonly (readonly [string, number, SpaceCanary])[]
   ],
   [
     "the strongest sibling counts",
-    5,
+    6,
     { reply: shows((versions) => (versions.some(isRole) ? versions.filter(isRole) : versions)) },
   ],
   [
     "the writer has no session",
-    106,
+    108,
     {
       asked: (request) =>
         isWrite(request) && !changesBob(request)
@@ -48,7 +48,7 @@ export const SPACE_CANARIES: readonly (readonly [string, number, SpaceCanary])[]
   ],
   [
     "a write at quorum does not wait for a round of clocks",
-    59,
+    251,
     {
       step: (request, { asked }) =>
         isWrite(asked) && request.type === "read" ? { ...request, consistency: "one" } : request,
@@ -69,7 +69,7 @@ export const SPACE_CANARIES: readonly (readonly [string, number, SpaceCanary])[]
   ],
   [
     "a role replaces a removal that came after its check",
-    122,
+    152,
     {
       step: (request, { asked }) =>
         changesBob(asked) && isWrite(asked) && isWrite(request)
@@ -79,7 +79,7 @@ export const SPACE_CANARIES: readonly (readonly [string, number, SpaceCanary])[]
   ],
   [
     "a device sends a lost removal after its other changes",
-    561,
+    807,
     {
       patch: () => {
         const apply = Object.getOwnPropertyDescriptor(

@@ -7,7 +7,15 @@ import { CausalContext } from "@vclock/clock";
 import type { WriteRequest } from "../../messages/client-requests.js";
 import type { Value } from "../../messages/value.js";
 import type { ErrorReply, KeyChange, WriteReply } from "../../messages/client-messages.js";
-import { ceilingKey, DELETED, memberOf, MEMBERS, type SpaceKey, STEPPED_DOWN } from "../keys.js";
+import {
+  ceilingKey,
+  DELETED,
+  isCeiling,
+  memberOf,
+  MEMBERS,
+  type SpaceKey,
+  STEPPED_DOWN,
+} from "../keys.js";
 import { type Role, roleIn, weakestRole } from "../roles.js";
 import { ceilingOf, ceilingValue } from "../standing.js";
 import { textIn, textValue } from "../text.js";
@@ -119,11 +127,9 @@ export function* apply(
   checked: View,
   preparations: readonly Preparation[],
 ): SpaceSteps {
-  const { id, consistency, timeoutMs } = request;
   let { session } = request;
   for (const preparation of preparations) {
-    const terms = { id, consistency, session, timeoutMs, returnVersions: false };
-    const reply = (yield { type: "update", ...preparation, ...terms }) as WriteReply | ErrorReply;
+    const reply = yield* prepare(preparation, { ...request, session });
     if (reply.type === "errorReply") return { ...reply, applied: "no", dot: undefined };
     session = joined(session, reply.clock);
   }
@@ -133,6 +139,18 @@ export function* apply(
   if (!("type" in after)) return reply;
   const blank = <T>(outcome: T): T => ({ ...outcome, versions: [] });
   return blank({ ...reply, others: reply.others?.map(blank) });
+}
+
+function* prepare(
+  { key, value, context }: Preparation,
+  { id, consistency, session, timeoutMs }: WriteRequest,
+): SpaceSteps<WriteReply | ErrorReply> {
+  const terms = { id, key, context, consistency, session, timeoutMs, returnVersions: false };
+  const reply = (yield { type: "update", value, ...terms }) as WriteReply | ErrorReply;
+  const isRefused = reply.type === "errorReply" && reply.code === "bad-request";
+  if (!(isRefused && isCeiling(key))) return reply;
+  // Below format 6, the write goes on without a note. An earlier one must not vouch for it.
+  return (yield { type: "delete", ...terms }) as WriteReply | ErrorReply;
 }
 
 function keysToRead({ change, key }: Guarded, user: string): string[] {

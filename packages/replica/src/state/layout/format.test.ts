@@ -64,6 +64,8 @@ it.each([Table.containers, Table.stage])("a receipt has format 5", (table) => {
 it.each([
   ["spaces/{app:ann/a}/members/.deleted", 6],
   ["spaces/{app:ann/a}/members/.stepped-down", 6],
+  ["spaces/{app:ann/a}/members/app:bob/ceiling", 6],
+  ["spaces/{app:ann/a}/rooms/1/ceiling", 1],
   ["teams/{1}/members/.deleted", 1],
 ])("the key %s has format %i", (key, format) => {
   expect(formatOf(textKey(Table.containers, key), containerOf(plain))).toBe(format);

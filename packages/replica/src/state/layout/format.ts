@@ -8,7 +8,7 @@
  */
 import {
   DELETED,
-  isSpaceState,
+  needsSpaceFormat,
   RECEIPTS_PREFIX,
   STAMPED,
   STEPPED_DOWN,
@@ -54,9 +54,12 @@ export const BATCHES_KEY: Uint8Array = textKey(Table.meta, "batches");
 /** A release without receipts would show them as keys. */
 const RECEIPTS = textKey(Table.containers, RECEIPTS_PREFIX).subarray(1);
 
-/** A release without these keys would give the owner and the members their rights back. */
-const SPACE_STATES = [STEPPED_DOWN, DELETED].map((path) =>
-  textKey(Table.containers, `}/${path}`).subarray(1),
+/**
+ * A release without these keys would give the owner and the members their rights back, and would
+ * let a ceiling go stale.
+ */
+const SPACE_STATES = [`}/${STEPPED_DOWN}`, `}/${DELETED}`, "/ceiling"].map((end) =>
+  textKey(Table.containers, end).subarray(1),
 );
 
 /** The newest format that this version reads and writes. */
@@ -76,7 +79,7 @@ const formatOfTable = new Map<number | undefined, number>(
 /**
  * The lowest format of a store that may hold this pair: 2 for counters and values with a TTL, 3 for
  * the record that a worker's logs have batches, 4 for stamped values, 5 for receipts, 6 for the
- * step-down and the deletion of a space, otherwise 1. Accepts any bytes.
+ * step-down, the deletion and the ceilings of a space, otherwise 1. Accepts any bytes.
  *
  * A durable store records the number before it writes the pair, and refuses to open with a number
  * above {@link FORMAT_MAX}.
@@ -105,7 +108,7 @@ export function formatOf(key: Uint8Array, record: Uint8Array): number {
 /** Decodes only the few keys that end like one. */
 function isKeyOfSpaceState(key: Uint8Array): boolean {
   try {
-    return SPACE_STATES.some((end) => endsWith(key, end)) && isSpaceState(textOfKey(key));
+    return SPACE_STATES.some((end) => endsWith(key, end)) && needsSpaceFormat(textOfKey(key));
   } catch {
     // Not UTF-8.
     return false;

@@ -55,18 +55,18 @@ export const RESTORE_CANARIES: readonly (readonly [string, string, number, Space
   [
     "a writer does not wait for a lost removal",
     "removed",
-    5,
+    6,
     forgetting(({ user, member }) => user === WENDY && member === BOB),
   ],
-  ["leaving causes a wait", "waits", 6, changing((lost) => ({ ...lost, isChoice: false }))],
+  ["leaving causes a wait", "waits", 13, changing((lost) => ({ ...lost, isChoice: false }))],
   [
     "a removal counts as leaving",
     "removed|undone",
-    5,
+    6,
     changing((lost, { member }) => (member === BOB ? { ...lost, isChoice: true } : lost)),
   ],
-  ["an admin's decision does not end the wait", "progress", 87, dated(2 ** 50)],
-  ["a reader sends a lost removal", "rejected", 5, sending(RITA, BOB)],
+  ["an admin's decision does not end the wait", "progress", 580, dated(2 ** 50)],
+  ["a reader sends a lost removal", "rejected", 6, sending(RITA, BOB)],
   ["an admin sends a lost member unasked", "raised", 1, sending(ANN, JON)],
   [
     "a member who has lost his role does not wait",
@@ -75,11 +75,11 @@ export const RESTORE_CANARIES: readonly (readonly [string, string, number, Space
     forgetting(({ user, member }) => user === JON && member === JON),
   ],
   ["a demotion is not sent again", "undone", 6, forgetting(({ member }) => member === DORA)],
-  ["a withdrawal is not sent again", "undone", 1, forgetting((_, lost) => !!lost.isWithdrawn)],
+  ["a withdrawal is not sent again", "undone", 4, forgetting((_, lost) => !!lost.isWithdrawn)],
   [
     "a step-down is not sent again",
     "undone",
-    7,
+    8,
     forgetting(({ key }) => key.endsWith(STEPPED_DOWN)),
   ],
 ];
