@@ -116,7 +116,7 @@ it("servers that cannot lock lose the members and keys, and the app is told", as
   const error = { code: "VC_OUTDATED_SERVER" };
   expect(await ann.local.rejected()).toMatchObject([{ key: space.prefix + LOCK, error }]);
   expect(ann.spaces.all).toEqual([]);
-  expect(await keysLeft(ports, space)).toEqual(["members/app:bob", "members/app:bob/ceiling"]);
+  expect(await keysLeft(ports, space)).toEqual(["members/app:bob"]);
   await bob.until(space, { state: "denied" });
 });
 

@@ -1,6 +1,7 @@
 /** SPEC.md R-22: what a user stores is counted, and limited. */
 import { CausalContext } from "@vclock/clock";
 import type { ClientReply, ClientRequest } from "@vclock/protocol";
+import { ceilingValue } from "@vclock/protocol/internal";
 import { describe, expect, it } from "vitest";
 import { additionOf, groupOf, updateOf, writerOf } from "../../test/support/changes.js";
 import { Sites } from "../../test/support/sites.js";
@@ -144,7 +145,8 @@ describe.each([
     const keyIn = (id: string): string => `spaces/{app:bob/${id}}/members/app:ann`;
     send("app:ann", undefined, updateOf("big", sized(400_000)));
     send("app:bob", undefined, updateOf(keyIn("a"), "writer"));
-    const notes = ["a", "b"].map((id) => updateOf(`${keyIn(id)}/ceiling`, "up to writer"));
+    const value = ceilingValue("writer");
+    const notes = ["a", "b"].map((id) => updateOf(`${keyIn(id)}/ceiling`, "", { value }));
     expect(send("app:ann", 100, ...notes)).toMatchObject([DONE, QUOTA]);
     const large = updateOf(`${keyIn("a")}/ceiling`, sized(1_000));
     const sibling = { ...notes[0]!, context: CausalContext.empty };
