@@ -247,25 +247,30 @@ describe.skipIf(chromiumPath === undefined)(`a key on the page${skipped}`, () =>
     expect(await stored()).toEqual(["new"]);
   });
 
-  it("shows what came of a write whose answer was lost, and offers the former value", async () => {
-    await write("old");
-    const page = await look();
-    const updates = "**/api/update";
-    await page.route(updates, async (route) => {
-      await route.fetch();
-      await route.abort();
-    });
-    try {
-      await (await edit(page)).fill("new");
-      await button(page, "Write").click();
-      await button(page, "Bring back “old”").waitFor();
-      expect(await page.getByText("has changed since you started").count()).toBe(0);
-      expect(await stored()).toEqual(["new"]);
-    } finally {
-      await page.unroute(updates);
-      shared.wrong.splice(0);
-    }
-  });
+  it.each(["at once", "after the new value shows"])(
+    "shows what came of a write whose answer was lost %s, and offers the former value",
+    async (when) => {
+      await write("old");
+      const page = await look();
+      const warning = page.getByText("has changed since you started");
+      const updates = "**/api/update";
+      await page.route(updates, async (route) => {
+        await route.fetch();
+        if (when !== "at once") await warning.waitFor();
+        await route.abort();
+      });
+      try {
+        await (await edit(page)).fill("new");
+        await button(page, "Write").click();
+        await button(page, "Bring back “old”").waitFor();
+        await warning.waitFor({ state: "detached" });
+        expect(await stored()).toEqual(["new"]);
+      } finally {
+        await page.unroute(updates);
+        shared.wrong.splice(0);
+      }
+    },
+  );
 
   it("marks a key with an unwritten text in the list, which the arrow keys reach", async () => {
     await Promise.all([write("a"), client.update("page-edit/0", "another")]);

@@ -120,9 +120,9 @@ export function useKey(key: string, refreshOthers: () => Promise<unknown>): Edit
   };
   const { news, draft, release } = editing;
   useEffect(() => {
-    // A write of unknown outcome has arrived after all.
+    // A write of unknown outcome has arrived after all, before its request failed or later.
     if (last?.text === "" && news !== undefined && hasText(news, draft)) release();
-  }, [dotsOf(news)]);
+  }, [dotsOf(news), last]);
   return {
     editing,
     task,
