@@ -10,6 +10,7 @@ testSeeds("a removed member gets no secret", SEEDS, simulateSpaces);
 
 it.each([
   [1_045, "a device recovers from a restore although its first prefix is denied"],
+  [8_056, "a demoted admin who alone knows of a lost removal goes on when it is repeated"],
   [2_000_441, "a removal reaches a server that takes a new id after healing"],
 ])("seed %i: %s", async (seed) => {
   expect((await runSeeds(seed, 1, simulateSpaces)).failures).toEqual([]);

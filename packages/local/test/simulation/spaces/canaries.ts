@@ -79,7 +79,7 @@ export const SPACE_CANARIES: readonly (readonly [string, number, SpaceCanary])[]
   ],
   [
     "a device sends a lost removal after its other changes",
-    807,
+    937,
     {
       patch: () => {
         const apply = Object.getOwnPropertyDescriptor(

@@ -98,6 +98,7 @@ export class Person {
   readonly engine: Engine;
   /** The keys that it has written, each once. */
   readonly written: string[] = [];
+  hasRemoved = false;
   readonly #world: World;
   readonly #edge: SpaceEdge;
 
@@ -137,6 +138,7 @@ export class Person {
   }
 
   async setRole(role: Role): Promise<void> {
+    this.hasRemoved ||= role === "none";
     await this.#change(() => this.bobsRole !== "none" && [BOBS_KEY, role]);
   }
 

@@ -107,6 +107,8 @@ async function disturb(cast: Cast, step: number): Promise<void> {
   const role = random.pick(["reader", "writer", "admin"] as const);
   const removes = step > 10 ? 3 : 0;
   const withClients = hasRestores ? 0 : 1;
+  // A later decision replaces a lost removal, even if its admin did not know of that (A-11).
+  const mayOverrule = hasRestores && people.some(({ hasRemoved }) => hasRemoved);
   const demotion = { type: "update", key: `${SPACE}members/${CARL}`, value: textOf("writer") };
   const choices: [weight: number, act: () => unknown][] = [
     [hasRestores ? removes : 0, () => loseRemoval(cast, person)],
@@ -117,7 +119,7 @@ async function disturb(cast: Cast, step: number): Promise<void> {
     [removes * withClients, () => race(client, clients[2])],
     [12, () => person.write()],
     [2, () => person.delete()],
-    [3, () => person.setRole(role)],
+    [3, () => mayOverrule || person.setRole(role)],
     [removes, () => person.setRole("none")],
     [1, () => clients[0].ask({ ...demotion, session: undefined })],
     [1, () => edge.full.delete(person.user) || edge.full.add(person.user)],
@@ -169,7 +171,7 @@ function pry(bob: Client): void {
 
 /** After healing, nothing is pending or lost, and Bob's device shows what he may see. */
 async function finish({ world, edge, clients, people, hasRestores }: Cast): Promise<void> {
-  const [, , bob] = people;
+  const [ann, carl, bob] = people;
   const reader = new Client(world, edge, ANN);
   world.isRough = false;
   world.servers.repair();
@@ -180,8 +182,11 @@ async function finish({ world, edge, clients, people, hasRestores }: Cast): Prom
   world.servers.repair();
   const isDrained = ({ engine }: Person): boolean =>
     engine.state.pendingCount === 0 && engine.monitor.status.online;
-  if (!(await world.run(HEALED_MS, () => people.every(isDrained))))
-    fail("progress", "an outbox is stuck");
+  const drain = (): Promise<boolean> => world.run(HEALED_MS, () => people.every(isDrained));
+  // If only Carl knows of a lost removal, and he was demoted, he waits for an admin (A-11).
+  if (!(await drain()) && carl.engine.monitor.status.error?.detail === "lost-removal")
+    await ann.setRole("none");
+  if (!(await drain())) fail("progress", "an outbox is stuck");
   await world.run(6_000);
   const role = weakestRole((await reader.read(BOBS_KEY)).versions);
   world.history.count(`Bob ends as ${role}`);
