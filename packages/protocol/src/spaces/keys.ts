@@ -24,7 +24,9 @@ const USER = String.raw`[\w.@-]{1,64}:[!-.0-~]{1,190}`;
 const MEMBER_NAME = new RegExp(`^${USER}$`);
 const SPACE = new RegExp(String.raw`^(([^{]*)\{(${USER})/[\w-]{1,64}\})(?:\+(files|presence))?/`);
 const PROFILE = new RegExp(`^members/(${USER})/profile$`);
-const CEILING = new RegExp(`^members/${USER}/ceiling$`);
+/** Follows the key of a member in the key of their ceiling. */
+export const CEILING_SUFFIX = "/ceiling";
+const CEILING = new RegExp(`^members/${USER}${CEILING_SUFFIX}$`);
 
 export const MEMBERS = "members/";
 export const INVITATIONS = "invitations/";
@@ -72,7 +74,7 @@ export function profileKey(space: string, user: string): string {
 
 /** Keeps the role that an admin has set, when the member replaces it by joining or leaving. */
 export function ceilingKey(space: string, user: string): string {
-  return `${space}${MEMBERS}${user}/ceiling`;
+  return `${space}${MEMBERS}${user}${CEILING_SUFFIX}`;
 }
 
 /** Whether a text is the name of an end user, as `app:ann` is. */

@@ -4,7 +4,15 @@
  * @see SPEC.md A-2, A-5, A-10
  */
 import type { Value } from "../messages/value.js";
-import { ceilingKey, DELETED, isCeiling, MEMBERS, type SpaceKey, STEPPED_DOWN } from "./keys.js";
+import {
+  CEILING_SUFFIX,
+  ceilingKey,
+  DELETED,
+  isCeiling,
+  MEMBERS,
+  type SpaceKey,
+  STEPPED_DOWN,
+} from "./keys.js";
 import { isWeaker, type Role, roleIn, ROLES, weakestRole } from "./roles.js";
 import { textIn, textValue } from "./text.js";
 
@@ -69,7 +77,7 @@ export function ceilingOf(
 /** Whether an update notes the ceiling of a user who has a role. It fits wherever leaving does. */
 export function notesCeiling(key: string, value: Value, exists: (key: string) => boolean): boolean {
   const isNote = isCeiling(key) && ROLES.some((role) => textIn(value) === ceilingText(role));
-  return isNote && exists(key.slice(0, key.lastIndexOf("/")));
+  return isNote && exists(key.slice(0, -CEILING_SUFFIX.length));
 }
 
 function ceilingText(ceiling: Role): string {

@@ -26,7 +26,7 @@ export const DELETION = { value: undefined, ttlMs: undefined, add: undefined };
 /** Why a request cannot be carried out, whatever the keys hold. */
 export function faultOf({ formatLimit }: Core, request: WriteRequest): Excess | undefined {
   const { key, others } = request;
-  if (!allows(formatLimit, "spaceStates") && setsSpaceState(request)) {
+  if (!allows(formatLimit, "spaceStates") && usesSpaceFormat(request)) {
     const message = whyNot(formatLimit, "spaceStates", "step-downs and deletions of spaces");
     return { code: "bad-request", message };
   }
@@ -72,7 +72,7 @@ export function keepsTtl(request: WriteRequest): boolean {
   return [own, ...(request.others ?? [])].some(({ value }) => value && valueKeepingTtl(value));
 }
 
-function setsSpaceState({ type, key, others = [] }: WriteRequest): boolean {
+function usesSpaceFormat({ type, key, others = [] }: WriteRequest): boolean {
   if (type === "update" && needsSpaceFormat(key)) return true;
   return others.some((other) => other.value !== undefined && needsSpaceFormat(other.key));
 }

@@ -127,8 +127,8 @@ function survivors(
     old: draft.row(key).versions,
     fresh: versions,
   }));
-  // Another device may have sent a lost version again, with its time, and it got the same dot. So
-  // nothing after a lost version or a lost receipt has survived.
+  // A resent version can get its old dot and time, and then looks like a survivor. So trust no
+  // version that comes after a lost version or a lost receipt.
   const firstLost = firstLostCounters(keys);
   for (const { old, fresh } of keys) {
     // A version that has expired is not compared, so one with a TTL proves nothing.

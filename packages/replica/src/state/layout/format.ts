@@ -7,6 +7,7 @@
  * release would misread.
  */
 import {
+  CEILING_SUFFIX,
   DELETED,
   needsSpaceFormat,
   RECEIPTS_PREFIX,
@@ -58,7 +59,7 @@ const RECEIPTS = textKey(Table.containers, RECEIPTS_PREFIX).subarray(1);
  * A release without these keys would give the owner and the members their rights back, and would
  * let a ceiling go stale.
  */
-const SPACE_STATES = [`}/${STEPPED_DOWN}`, `}/${DELETED}`, "/ceiling"].map((end) =>
+const SPACE_KEY_ENDS = [`}/${STEPPED_DOWN}`, `}/${DELETED}`, CEILING_SUFFIX].map((end) =>
   textKey(Table.containers, end).subarray(1),
 );
 
@@ -90,7 +91,7 @@ export function formatOf(key: Uint8Array, record: Uint8Array): number {
   let format = formatOfTable.get(table) ?? 1;
   if (table !== Table.containers && table !== Table.stage) return format;
   if (RECEIPTS.every((byte, at) => byte === key[at + 1])) return FORMATS.receipts;
-  if (isKeyOfSpaceState(key)) return FORMATS.spaceStates;
+  if (hasSpaceFormat(key)) return FORMATS.spaceStates;
   const tag = plainTag(record);
   if (tag !== undefined) return tag >= STAMPED ? FORMATS.stamps : format;
   try {
@@ -106,9 +107,9 @@ export function formatOf(key: Uint8Array, record: Uint8Array): number {
 }
 
 /** Decodes only the few keys that end like one. */
-function isKeyOfSpaceState(key: Uint8Array): boolean {
+function hasSpaceFormat(key: Uint8Array): boolean {
   try {
-    return SPACE_STATES.some((end) => endsWith(key, end)) && needsSpaceFormat(textOfKey(key));
+    return SPACE_KEY_ENDS.some((end) => endsWith(key, end)) && needsSpaceFormat(textOfKey(key));
   } catch {
     // Not UTF-8.
     return false;
