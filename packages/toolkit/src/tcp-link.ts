@@ -1,6 +1,6 @@
 /**
  * A TCP connection that can be disturbed: a proxy that clients dial in place of a server. Each
- * direction can be slowed down, held back, lost or reset by itself.
+ * direction can be slowed down, delayed, held back, lost or reset by itself.
  *
  * A stream that has lost bytes never continues: when its direction passes again, the connection is
  * reset, as after a real outage, and the client has to reconnect.
@@ -8,6 +8,7 @@
 import { once } from "node:events";
 import { type AddressInfo, connect, createServer, type Server, type Socket } from "node:net";
 import { Bandwidth, Throttle } from "./bandwidth.js";
+import { DelayLine } from "./delay-line.js";
 import { LOOPBACK } from "./ports.js";
 
 /**
@@ -62,6 +63,7 @@ export class TcpLink {
   readonly #makeFilters: MakeFilters;
   readonly #connections = new Set<Connection>();
   readonly #bandwidths = { toServer: new Bandwidth(), toClient: new Bandwidth() };
+  #roundTripMs = 0;
   #cuts: NodeJS.Timeout | undefined;
   #deliveries: Directions<Delivery> = { toServer: "pass", toClient: "pass" };
   #target: Address | undefined;
@@ -123,6 +125,11 @@ export class TcpLink {
     }
   }
 
+  /** Gives new connections a round trip time. Opening one takes a round trip too, as in TCP. */
+  delay(roundTripMs: number): void {
+    this.#roundTripMs = roundTripMs;
+  }
+
   /** Calls {@link disconnect} again and again. `undefined` ends that. */
   disconnectEvery(intervalMs: number | undefined): void {
     clearInterval(this.#cuts);
@@ -150,10 +157,17 @@ export class TcpLink {
     }
     const server = connect({ ...this.#target, allowHalfOpen: true, noDelay: true });
     const closed = (): void => void this.#connections.delete(connection);
-    const connection = new Connection(client, server, closed, this.#makeFilters, this.#bandwidths);
+    const path = { bandwidths: this.#bandwidths, roundTripMs: this.#roundTripMs };
+    const connection = new Connection(client, server, closed, this.#makeFilters, path);
     this.#connections.add(connection);
     connection.set(this.#deliveries);
   }
+}
+
+/** How fast a connection is. */
+interface Path {
+  readonly bandwidths: Directions<Bandwidth>;
+  readonly roundTripMs: number;
 }
 
 class Connection {
@@ -168,7 +182,7 @@ class Connection {
     server: Socket,
     closed: () => void,
     makeFilters: MakeFilters,
-    bandwidths: Directions<Bandwidth>,
+    { bandwidths, roundTripMs }: Path,
   ) {
     this.#sockets = [client, server];
     this.#closed = closed;
@@ -182,8 +196,12 @@ class Connection {
       this.#toServer.flow();
       this.#toClient.flow();
     };
-    this.#toServer = new Pipe(client, server, filters.toServer, bandwidths.toServer, reset, flow);
-    this.#toClient = new Pipe(server, client, filters.toClient, bandwidths.toClient, reset, flow);
+    const pipe = (source: Socket, sink: Socket, direction: keyof Directions<unknown>): Pipe => {
+      const line = new DelayLine(roundTripMs / 2, roundTripMs);
+      return new Pipe(source, sink, filters[direction], bandwidths[direction], line, reset, flow);
+    };
+    this.#toServer = pipe(client, server, "toServer");
+    this.#toClient = pipe(server, client, "toClient");
     for (const socket of this.#sockets) {
       socket.on("close", () => {
         if (client.closed && server.closed) this.#close();
@@ -232,10 +250,11 @@ class Pipe {
     readonly sink: Socket,
     readonly filter: Filter | undefined,
     bandwidth: Bandwidth,
+    readonly line: DelayLine,
     readonly reset: () => void,
     readonly flowBoth: () => void,
   ) {
-    const emit = (bytes: Uint8Array): void => void (sink.writable && sink.write(bytes));
+    const emit = (bytes: Uint8Array): void => line.carry(() => sink.writable && sink.write(bytes));
     this.#throttle = new Throttle(bandwidth, emit, () => this.#drained());
     source.on("data", (chunk: Buffer) => this.#take(chunk));
     source.on("end", () => this.#end());
@@ -266,10 +285,11 @@ class Pipe {
   dispose(): void {
     this.filter?.close();
     this.#throttle.close();
+    this.line.close();
   }
 
   #drained(): void {
-    if (this.#isEnding) this.sink.end();
+    if (this.#isEnding) this.line.carry(() => this.sink.end());
     else this.flow();
   }
 
@@ -295,7 +315,7 @@ class Pipe {
     else if (!this.#isTorn) {
       this.filter?.flush();
       this.#isEnding = true;
-      if (!this.#throttle.isBusy) this.sink.end();
+      if (!this.#throttle.isBusy) this.#drained();
     }
   }
 
