@@ -20,6 +20,7 @@ export interface ServeFlags {
   readonly bind?: string | undefined;
   readonly "log-level": string;
   readonly "trace-events"?: number | undefined;
+  readonly "no-compression"?: boolean | undefined;
   readonly merge?: readonly string[] | undefined;
 }
 
@@ -79,6 +80,7 @@ export function planServers(
       ...settings.web,
       ...(mergeRules === undefined ? {} : { mergeRules }),
       ...(holdFormat === undefined ? {} : { holdFormat }),
+      ...(flags["no-compression"] === true ? { compression: false } : {}),
       ...(site === undefined ? {} : { site }),
       ...(flags["trace-events"] === undefined ? {} : { traceEvents: flags["trace-events"] }),
     };

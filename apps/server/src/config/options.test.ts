@@ -18,6 +18,7 @@ describe("checkOptions", () => {
       dataDir: undefined,
       logLevel: "info",
       traceEvents: 8_192,
+      compression: true,
     });
     expect(checkOptions({ ...good, name: "s2" }).admin).toEqual({ host: "127.0.0.1", port: 7000 });
     expect(checkOptions({ ...good, admin: null }).admin).toBeUndefined();

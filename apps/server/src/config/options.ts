@@ -128,6 +128,8 @@ export interface ServerOptions {
    * upgrade. Features that need a newer format stay off, at the other members too.
    */
   readonly holdFormat?: number;
+  /** Whether long messages to and from devices are compressed. Default `true`. */
+  readonly compression?: boolean;
   /**
    * Makes this server a worker of a site. It needs the package `@vclock/nats`, and is its only
    * member.
@@ -252,6 +254,7 @@ const OPTIONS = check.fields({
   allowUnprotected: flag,
   mergeRules: v.nullish(RULES, {}),
   holdFormat: v.optional(check.wholeNumber(1)),
+  compression: v.optional(v.boolean("expected true or false"), true),
   site: v.optional(SITE),
 } satisfies Record<keyof ServerOptions, unknown>);
 
