@@ -1,41 +1,22 @@
-import { IndexeddbPersistence } from "y-indexeddb";
-import { WebsocketProvider } from "y-websocket";
-import { Doc } from "yjs";
 import { deviceOf } from "./device.js";
+import { YjsCopy } from "./yjs-copy.js";
 
 export const device: object = deviceOf(async (name) => {
-  const doc = new Doc();
-  const map = doc.getMap<string>("values");
-  const persistence = new IndexeddbPersistence(name, doc);
-  const provider = new WebsocketProvider(`ws://${location.host}`, "bench", doc, { connect: false });
-  const connect = (): Promise<unknown> =>
-    new Promise((resolve) => {
-      provider.once("sync", resolve);
-      provider.connect();
-    });
-  /** y-indexeddb does not report its writes. An empty transaction ends after all earlier ones. */
-  const stored = async (): Promise<unknown> => {
-    const { db } = await persistence.whenSynced;
-    return new Promise((resolve) =>
-      db?.transaction("updates").addEventListener("complete", resolve),
-    );
-  };
+  const copy = new YjsCopy(name, "bench");
+  const map = copy.doc.getMap<string>("values");
   return {
     write(entries) {
-      doc.transact(() => {
+      copy.doc.transact(() => {
         for (const [key, text] of entries) map.set(key, text);
       });
-      return stored();
+      return copy.stored();
     },
-    texts: () => persistence.whenSynced.then(() => [...map.values()]),
-    download: () => connect().then(stored),
+    texts: () => copy.persistence.whenSynced.then(() => [...map.values()]),
+    download: () => copy.connect().then(() => copy.stored()),
     follow(_, changed) {
       map.observe(({ keysChanged }) => keysChanged.has("key-0") && changed());
-      return connect();
+      return copy.connect();
     },
-    close() {
-      provider.destroy();
-      return persistence.destroy();
-    },
+    close: () => copy.close(),
   };
 });

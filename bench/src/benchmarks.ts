@@ -6,6 +6,7 @@ import { browser } from "./benchmarks/browser.js";
 import { catchUp } from "./benchmarks/catch-up.js";
 import { devices } from "./benchmarks/devices.js";
 import { largeStore } from "./benchmarks/large-store.js";
+import { network } from "./benchmarks/network.js";
 import { presence } from "./benchmarks/presence.js";
 import { records } from "./benchmarks/records.js";
 import { removals } from "./benchmarks/removals.js";
@@ -28,6 +29,7 @@ export const BENCHMARKS: readonly Benchmark[] = [
   removals,
   presence,
   devices,
+  network,
   browser,
   records,
 ];

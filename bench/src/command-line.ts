@@ -63,6 +63,7 @@ const FLAGS = {
   repetitions: option(COUNT, "repeat each measurement N times; figures are medians"),
   keys: option(COUNT, "keys in the store; of large-store, in the large ones"),
   devices: option(COUNT, "of devices: how many are idle; default: 10000"),
+  cases: option(text("NAMES"), "of network: only these, such as first-sync,files"),
   help: toggle("show this help"),
 };
 

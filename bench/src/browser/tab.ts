@@ -70,7 +70,7 @@ export class Tab {
   }
 
   /** Calls a method of the `device` that the bundle exports. */
-  call(method: string, ...args: readonly unknown[]): Promise<number> {
+  call<T = number>(method: string, ...args: readonly unknown[]): Promise<T> {
     return this.#page.evaluate(`device.${method}(...${JSON.stringify(args)})`);
   }
 

@@ -14,9 +14,11 @@ export interface Todo {
 export const KEYS_PER_RECORD = 5;
 
 /** Accepts everything, because Dexie checks nothing either. */
-export const SCHEMA: RecordSchema<Todo> = {
-  "~standard": { version: 1, vendor: "bench", validate: (value) => ({ value }) },
-};
+export function anySchema<T extends object>(): RecordSchema<T> {
+  return { "~standard": { version: 1, vendor: "bench", validate: (value) => ({ value }) } };
+}
+
+export const SCHEMA: RecordSchema<Todo> = anySchema();
 
 export function idOf(at: number): string {
   return `todo-${String(at).padStart(11, "0")}`;

@@ -9,12 +9,22 @@ import type { Workspace } from "../workspace.js";
 
 const MANIFEST = createRequire(import.meta.url).resolve("@y/websocket-server/package.json");
 
-/** @returns its `http:` URL, which also takes WebSockets, with a document's name as the path */
-export async function startYjs(
-  workspace: Workspace,
-): Promise<{ readonly url: string; readonly process: ServerProcess }> {
+interface YjsServer {
+  /** Its `http:` URL, which also takes WebSockets, with a document's name as the path. */
+  readonly url: string;
+  readonly process: ServerProcess;
+}
+
+export function startYjs(workspace: Workspace): Promise<YjsServer> {
+  return start(workspace, join(dirname(MANIFEST), "src/server.js"));
+}
+
+export function startCompressingYjs(workspace: Workspace): Promise<YjsServer> {
+  return start(workspace, join(import.meta.dirname, "../../dist/systems/yjs-server.js"));
+}
+
+async function start(workspace: Workspace, main: string): Promise<YjsServer> {
   const [port = 0] = await freePorts(1);
-  const main = join(dirname(MANIFEST), "src/server.js");
   const env = { HOST: LOOPBACK, PORT: String(port) };
   const server = workspace.start("y-websocket", process.execPath, [main], env);
   const url = `http://${LOOPBACK}:${port}/`;
