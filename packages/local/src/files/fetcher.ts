@@ -1,27 +1,22 @@
-/** Downloads files, one at a time, and checks them. */
+/** Decides when each download runs, and caches its result. */
+import { onAbort } from "@vclock/sdk/internal";
 import { failureOf, type Foundation } from "../foundation/index.js";
-import type { FileRef, FileState } from "./api.js";
-import { hashOf } from "./layout.js";
-import { DAMAGED, RemoteFile } from "./remote.js";
+import { attempt, type Download, type Outcome } from "./download.js";
 import type { FileCache } from "./file-cache.js";
+import { CHUNK_BYTES } from "./layout.js";
+import { DAMAGED, RemoteFile } from "./remote.js";
+import { Slots } from "./slots.js";
 
-export type Outcome = Exclude<FileState, { type: "loading" }>;
-
-/** A download, which keeps its bytes from one attempt to the next. */
-export interface Download {
-  readonly file: FileRef;
-  readonly parts: Blob[];
-  readonly signal: AbortSignal;
-  readonly onProgress?: (loadedBytes: number) => void;
-}
-
-/** Discards a result, so that the queue does not keep the last file in memory. */
-function ignore(): void {}
+/** How many downloads run at a time. Files of one chunk never wait for larger ones. */
+const DOWNLOADS_MAX = { small: 32, large: 2 };
 
 export class Fetcher {
   readonly #foundation: Foundation;
   readonly #cache: FileCache;
-  #queue: Promise<unknown> = Promise.resolve();
+  readonly #small = new Slots(DOWNLOADS_MAX.small);
+  readonly #large = new Slots(DOWNLOADS_MAX.large);
+  /** The latest call for each key, until it ends. */
+  readonly #latest = new Map<string, Promise<Outcome>>();
   /** The result of the last attempt that reached no server. */
   #unreachable: Outcome | undefined;
 
@@ -30,17 +25,29 @@ export class Fetcher {
     this.#cache = cache;
   }
 
-  fetch(download: Download): Promise<Outcome> {
+  /** Calls for one file take turns, so that the later ones find it in the cache. */
+  async fetch(download: Download): Promise<Outcome> {
+    const { key } = download.file;
+    const outcome = this.#fetchAfter(this.#latest.get(key), download);
+    this.#latest.set(key, outcome);
+    try {
+      return await outcome;
+    } finally {
+      if (this.#latest.get(key) === outcome) this.#latest.delete(key);
+    }
+  }
+
+  async #fetchAfter(earlier: Promise<unknown> | undefined, download: Download): Promise<Outcome> {
+    const { file } = download;
     const known = this.#unreachable;
-    const outcome = this.#queue.then(async (): Promise<Outcome> => {
-      const blob = await this.#cache.read(download.file);
-      if (blob !== undefined) return { type: "ready", blob };
+    await earlier?.catch(() => {});
+    const blob = await this.#cache.read(file);
+    if (blob !== undefined) return { type: "ready", blob };
+    return (file.size > CHUNK_BYTES ? this.#large : this.#small).run(async () => {
       // If a download failed to connect while this one was queued, do not try again.
       if (this.#unreachable !== undefined && this.#unreachable !== known) return this.#unreachable;
       return this.#attempt(download).catch((error: unknown) => this.#failed(download, error));
     });
-    this.#queue = outcome.then(ignore, ignore);
-    return outcome;
   }
 
   #failed({ signal }: Download, cause: unknown): Outcome {
@@ -53,29 +60,19 @@ export class Fetcher {
     return outcome;
   }
 
-  async #attempt({ file, parts, signal, onProgress }: Download): Promise<Outcome> {
+  async #attempt(download: Download): Promise<Outcome> {
+    const { file } = download;
     // A user is waiting, and `watch` has pauses of its own.
     this.#foundation.channel.retry();
-    const remote = new RemoteFile(this.#foundation, file, { owner: {}, signal });
-    const index = await remote.index();
-    if (typeof index === "string") return withoutContent(index);
-    for (let loaded = new Blob(parts).size; loaded < file.size;) {
-      onProgress?.(loaded);
-      const bytes = await remote.readSlice(index, loaded);
-      // The file may have been deleted during the download.
-      if (bytes === undefined) return withoutContent(await remote.index());
-      parts.push(new Blob([bytes as BlobPart]));
-      loaded += bytes.length;
-    }
-    const blob = new Blob(parts.splice(0), { type: file.type });
-    if ((await hashOf(blob)) !== file.hash) return { type: "failed", error: DAMAGED };
-    await this.#cache.cache(file, blob);
-    return { type: "ready", blob };
+    const ended = new AbortController();
+    if (download.signal.aborted) ended.abort();
+    const forget = onAbort(download.signal, () => ended.abort());
+    const remote = new RemoteFile(this.#foundation, file, { owner: {}, signal: ended.signal });
+    const outcome = await attempt(download, remote).finally(() => {
+      forget();
+      ended.abort();
+    });
+    if (outcome.type === "ready") await this.#cache.cache(file, outcome.blob);
+    return outcome;
   }
-}
-
-function withoutContent(index: readonly number[] | "absent" | "deleted"): Outcome {
-  if (index === "deleted") return { type: "deleted" };
-  if (index === "absent") return { type: "missing", error: undefined };
-  return { type: "failed", error: DAMAGED };
 }

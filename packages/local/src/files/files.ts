@@ -19,7 +19,8 @@ import {
   type QueueChange,
 } from "../foundation/index.js";
 import type { FileRef, Files, FilesOptions, FileState, PendingFile } from "./api.js";
-import { type Download, Fetcher, type Outcome } from "./fetcher.js";
+import type { Download, Outcome } from "./download.js";
+import { Fetcher } from "./fetcher.js";
 import { checkedRef, FILE_BYTES_MAX, hashOf, indexKey, newKey } from "./layout.js";
 import { Sender } from "./sender.js";
 import { FileCache } from "./file-cache.js";
@@ -120,7 +121,7 @@ class LocalFiles implements Files {
   }
 
   get(file: FileRef): Promise<Outcome> {
-    return this.#load({ file: this.#moved(file), parts: [], signal: this.#foundation.closed });
+    return this.#load({ file: this.#moved(file), chunks: [], signal: this.#foundation.closed });
   }
 
   watch(given: FileRef, listener: (state: FileState) => void): () => void {
@@ -136,12 +137,12 @@ class LocalFiles implements Files {
       if (!isSame) queueMicrotask(() => signal.aborted || listener(next));
     };
     const onProgress = (loadedBytes: number): void => show({ type: "loading", loadedBytes });
-    const parts: Blob[] = [];
+    const chunks: Blob[] = [];
     const isFinal = (): boolean => state?.type === "ready" && !this.cache.isGone(file);
     const follow = async (): Promise<void> => {
       for (let pauseMs = POLL_MS.first; !signal.aborted;) {
         woken = new AbortController();
-        show(await this.#load({ file, parts, signal, onProgress }).catch(failed));
+        show(await this.#load({ file, chunks, signal, onProgress }).catch(failed));
         if (isFinal()) woken = new AbortController();
         if (signal.aborted) return;
         await this.#sleep(state?.type === "missing" ? pauseMs : Infinity, woken);
@@ -263,11 +264,10 @@ class LocalFiles implements Files {
     if (file === undefined) return failed(invalidRef());
     const job = this.pending.find((each) => each.file.key === file.key);
     if (job?.type === "delete" && !job.isFailed) return { type: "deleted" };
-    const blob = await this.cache.read(file);
-    return blob ? { type: "ready", blob } : this.#fetch({ ...download, file });
+    return this.#fetch({ ...download, file });
   }
 
-  /** Downloads a file, and lets its other watchers see how that goes. */
+  /** Reads or downloads a file, and lets its other watchers see how that goes. */
   async #fetch(download: Download): Promise<Outcome> {
     const waiting = (): Watcher[] => [...this.#watchers].filter((each) => each.waitsFor(download));
     const onProgress = (loadedBytes: number): void => {

@@ -3,7 +3,6 @@
  */
 import { CausalContext, VersionVector } from "@vclock/clock";
 import { packValue, type ReadRequest, type Value, ValueTag } from "@vclock/protocol";
-import { fingerprintOfValue } from "@vclock/protocol/internal";
 import { decodeVersion } from "@vclock/sdk";
 import {
   type ChannelRequest,
@@ -56,9 +55,9 @@ export class RemoteFile {
   }
 
   /** The write has no context, so it replaces a chunk that an earlier attempt has left. */
-  async writeChunk(blob: Blob, at: number): Promise<void> {
+  async writeChunk(value: Value, at: number, onSent: () => void): Promise<void> {
     const key = chunkKey(this.#file, at);
-    await this.#request({ type: "update", ...WRITE, key, value: await chunkOf(blob, at) }, key);
+    await this.#request({ type: "update", ...WRITE, key, value }, { resumeAs: key, onSent });
   }
 
   /** The write has an empty context, so it cannot replace the mark of a delete. */
@@ -87,10 +86,10 @@ export class RemoteFile {
 
   /** The number of the first of these chunks that the servers lack. */
   async firstMissing(fingerprints: readonly number[]): Promise<number | undefined> {
-    for (const [at, fingerprint] of fingerprints.entries())
-      if ((await this.#slice(at, { print: fingerprint, offset: 0, length: 1 })) === undefined)
-        return at;
-    return undefined;
+    const firstBytes = await Promise.all(
+      fingerprints.map((print, at) => this.#slice(at, { print, offset: 0, length: 1 })),
+    );
+    return firstBytes.includes(undefined) ? firstBytes.indexOf(undefined) : undefined;
   }
 
   async delete(): Promise<void> {
@@ -151,27 +150,23 @@ export class RemoteFile {
     await this.#request({ type: "delete", ...WRITE, key, context, others });
   }
 
-  async #request<R extends ChannelRequest>(request: R, resumeAs?: string): Promise<ReplyTo<R>> {
+  async #request<R extends ChannelRequest>(
+    request: R,
+    more?: Partial<RequestOptions>,
+  ): Promise<ReplyTo<R>> {
     const { channel, files } = this.#foundation;
     const session = this.#seen.merge(files.session);
-    const reply = await channel.request<R>({ ...request, session }, { ...this.#options, resumeAs });
+    const reply = await channel.request<R>({ ...request, session }, { ...this.#options, ...more });
     this.#seen = this.#seen.merge(reply.clock);
     return reply;
   }
-}
-
-export async function fingerprintsOf(blob: Blob): Promise<number[]> {
-  const fingerprints: number[] = [];
-  for (let at = 0; at * CHUNK_BYTES < blob.size; at++)
-    fingerprints.push(fingerprintOfValue(await chunkOf(blob, at)));
-  return fingerprints;
 }
 
 function isFingerprint(value: unknown): boolean {
   return Number.isSafeInteger(value) && Number(value) >= 0;
 }
 
-async function chunkOf(blob: Blob, at: number): Promise<Value> {
+export async function chunkOf(blob: Blob, at: number): Promise<Value> {
   return { tag: ValueTag.bytes, bytes: await readChunk(blob, at) };
 }
 

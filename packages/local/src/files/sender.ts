@@ -11,7 +11,8 @@ import {
 import type { FileRef } from "./api.js";
 import type { FileCache } from "./file-cache.js";
 import { CHUNK_BYTES } from "./layout.js";
-import { DAMAGED, fingerprintsOf, RemoteFile } from "./remote.js";
+import { DAMAGED, RemoteFile } from "./remote.js";
+import { writeChunks } from "./write-chunks.js";
 
 const EVICTED: Failure = { code: DAMAGED.code, message: "This device has lost the file's content" };
 
@@ -47,24 +48,21 @@ export class Sender {
 
   async #upload(job: FileJob, remote: RemoteFile, attempt: Attempt): Promise<TaskResult> {
     const { file } = job;
-    const index = await remote.index();
+    // A first attempt checks the content while it connects. Later ones are likely to be offline.
+    const early = job.error === undefined ? this.#cache.read(file).catch(() => {}) : undefined;
+    const index = await remote.index().finally(() => early);
     if (index === "deleted") return { type: "deleted" };
     if (index !== "absent" && (await remote.firstMissing(index)) === undefined)
       return { type: "done" };
-    const blob = await this.#cache.read(file);
+    const blob = (await early) ?? (await this.#cache.read(file));
     if (blob === undefined) throw new FailureError(EVICTED);
 
     const earlierBytes = job.resets === attempt.resets ? (job.sent ?? 0) : 0;
-    let sentBytes = earlierBytes;
-    for (;;) {
-      if (!(await attempt.progressed(job, sentBytes))) return { type: "interrupted" };
-      if (sentBytes >= file.size) break;
-      await remote.writeChunk(blob, sentBytes / CHUNK_BYTES);
-      sentBytes = Math.min(sentBytes + CHUNK_BYTES, file.size);
-    }
+    const progressed = (sentBytes: number): Promise<boolean> => attempt.progressed(job, sentBytes);
+    const fingerprints = await writeChunks(remote, blob, earlierBytes, progressed);
+    if (fingerprints === undefined) return { type: "interrupted" };
 
     // The session covers only the chunks of this attempt. A restore may have lost earlier ones.
-    const fingerprints = await fingerprintsOf(blob);
     const earlier = fingerprints.slice(0, Math.ceil(earlierBytes / CHUNK_BYTES));
     const missing = await remote.firstMissing(earlier);
     if (missing !== undefined) {

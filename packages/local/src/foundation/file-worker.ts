@@ -2,6 +2,7 @@
 import { onAbort } from "@vclock/sdk/internal";
 import { failureOf } from "../device/failure.js";
 import { jobOf } from "../device/files/jobs.js";
+import { tasksToStart } from "../device/files/overlap.js";
 import { Schedule } from "../device/files/schedule.js";
 import { sweepLeftMs, sweepsOf } from "../device/files/sweeps.js";
 import { finish, progressed, releasing, tasksOf } from "../device/files/tasks.js";
@@ -17,7 +18,10 @@ export class DeviceFileWorker implements FileWorker {
   readonly #perform: PerformTask;
   readonly #schedule: Schedule;
   readonly #tab: string;
+  readonly #running = new Map<FileTask, Promise<void>>();
   #isBusy = false;
+  /** During a turn: looks for more tasks. */
+  #wake = (): void => {};
   /** The timer waits for the next task or, during a turn, for its renewal. */
   #cancelTimer: (() => void) | undefined;
 
@@ -44,7 +48,12 @@ export class DeviceFileWorker implements FileWorker {
   /** Starts whatever is due. */
   advance(): void {
     const { platform, closed, options, database } = this.#engine;
-    if (this.#isBusy || closed.aborted || options.servers === 0) return;
+    if (closed.aborted || options.servers === 0) return;
+    if (this.#isBusy) {
+      const tasks = this.#toStart(new Draft(this.#engine.state), [...this.#running.keys()]);
+      if (tasks.length > 0) this.#wake();
+      return;
+    }
     this.#cancelTimer?.();
     if (database.outdated !== undefined) return;
     const waitMs = this.#waitMs();
@@ -77,28 +86,65 @@ export class DeviceFileWorker implements FileWorker {
 
   /** Runs tasks until none is due, or the tab has lost its turn. */
   async #work(): Promise<void> {
-    const next = (draft: Draft): FileTask | undefined => {
-      const { nowMs, wallMs } = this.#now;
-      const task = this.#tasks(draft).find((each) => this.#schedule.dueAtMs(each) <= nowMs);
-      if (task === undefined) endTurn(draft, this.#tab);
-      return task !== undefined && takeTurn(draft, this.#tab, wallMs) ? task : undefined;
-    };
     this.#isBusy = true;
     this.#keepTurn();
     try {
-      for (;;) {
-        const task = await this.#engine.run(next, "sync");
-        if (task === undefined) break;
-        await this.#attempt(task);
-      }
-    } catch (error) {
-      this.#schedule.pause(this.#now.nowMs);
-      // Throws if it is a bug.
-      failureOf(error);
+      while (await this.#startTasks());
     } finally {
       this.#isBusy = false;
       this.advance();
     }
+  }
+
+  /** Then waits until a task ends, or another may start. @returns whether to go on */
+  async #startTasks(): Promise<boolean> {
+    const woken = new Promise<void>((resolve) => (this.#wake = resolve));
+    const running = [...this.#running.keys()];
+    const tasks = await this.#engine
+      .run((draft) => this.#next(draft, running), "sync")
+      .catch((error: unknown) => this.#failed(error));
+    if (tasks === undefined || running.length + tasks.length === 0) {
+      await Promise.all(this.#running.values());
+      return false;
+    }
+    for (const task of tasks) this.#running.set(task, this.#run(task));
+    await woken;
+    return true;
+  }
+
+  /** @returns `undefined` without the turn */
+  #next(draft: Draft, running: readonly FileTask[]): FileTask[] | undefined {
+    const { wallMs } = this.#now;
+    const tasks = this.#toStart(draft, running);
+    if (tasks.length === 0) {
+      if (running.length === 0) endTurn(draft, this.#tab);
+      return tasks;
+    }
+    // A new turn would let the attempts of a lost one store their steps.
+    const claim = running.length === 0 ? takeTurn : renewTurn;
+    return claim(draft, this.#tab, wallMs) ? tasks : undefined;
+  }
+
+  #toStart(draft: Draft, running: readonly FileTask[]): FileTask[] {
+    const { nowMs } = this.#now;
+    const due = this.#tasks(draft).filter((task) => this.#schedule.dueAtMs(task) <= nowMs);
+    return tasksToStart(due, running, !this.#schedule.isFailing);
+  }
+
+  async #run(task: FileTask): Promise<void> {
+    try {
+      await this.#attempt(task).catch((error: unknown) => this.#failed(error));
+    } finally {
+      this.#running.delete(task);
+      this.#wake();
+    }
+  }
+
+  /** A step could not be stored. */
+  #failed(error: unknown): undefined {
+    this.#schedule.pause(this.#now.nowMs);
+    // Throws if it is a bug.
+    failureOf(error);
   }
 
   #keepTurn(): void {
@@ -122,7 +168,11 @@ export class DeviceFileWorker implements FileWorker {
     const attempt: Attempt = {
       resets,
       progressed: (job, sentBytes) => {
-        if (sentBytes > (jobOf(this.#engine.state.meta, job.file)?.sent ?? 0)) chunks++;
+        const newBytes = sentBytes - (jobOf(this.#engine.state.meta, job.file)?.sent ?? 0);
+        if (newBytes > 0) {
+          chunks++;
+          this.#schedule.isFailing = false;
+        }
         return this.#inTurn((draft) => progressed(draft, job, sentBytes, resets));
       },
       releasing: (job) => this.#inTurn((draft) => releasing(draft, job)),

@@ -19,16 +19,23 @@ const NO_SERVERS: Failure = { code: "VC_NO_SERVER", message: "This copy has no s
 
 export interface RequestOptions extends RequestTerms {
   readonly signal?: AbortSignal | undefined;
+  /** Called when all of the request is on its way, so that the link can soon take another. */
+  readonly onSent?: (() => void) | undefined;
 }
 
 /** `undefined` if the request was aborted, or the channel has closed. */
 type Ending = Settled["outcome"] | undefined;
 
+interface Caller {
+  readonly onSent: RequestOptions["onSent"];
+  readonly end: (ending: Ending) => void;
+}
+
 export class Channel {
   readonly #config: MachineConfig;
   readonly #platform: Platform;
   readonly #source: Source;
-  readonly #callers = new Map<number, (ending: Ending) => void>();
+  readonly #callers = new Map<number, Caller>();
   readonly #dialListeners = new Set<() => void>();
   /** Started by the first request. */
   #runner: Runner<ChannelInput, ChannelEffects> | undefined;
@@ -72,11 +79,11 @@ export class Channel {
 
   async close(reason: Error = new ClosedError("The local copy is closed")): Promise<void> {
     this.#closedBy ??= reason;
-    for (const end of this.#callers.values()) end(undefined);
+    for (const { end } of this.#callers.values()) end(undefined);
     await this.#runner?.stop();
   }
 
-  #submit(request: ChannelRequest, { signal, ...terms }: RequestOptions): Promise<Ending> {
+  #submit(request: ChannelRequest, { signal, onSent, ...terms }: RequestOptions): Promise<Ending> {
     const runner = this.#runner ?? this.#start();
     const id = ++this.#lastId;
     return new Promise((resolve) => {
@@ -90,15 +97,16 @@ export class Channel {
         runner.input({ type: "cancel", id });
       };
       const forget = signal && onAbort(signal, cancel);
-      this.#callers.set(id, end);
+      this.#callers.set(id, { onSent, end });
       runner.input({ type: "request", submitted: { ...terms, id, request } });
     });
   }
 
   #start(): Runner<ChannelInput, ChannelEffects> {
     this.#runner = new Runner(new ChannelMachine(this.#config, this.#source), this.#platform, {
-      stepped: ({ settled, effects }) => {
-        for (const { id, outcome } of settled) this.#callers.get(id)?.(outcome);
+      stepped: ({ sent, settled, effects }) => {
+        for (const id of sent) this.#callers.get(id)?.onSent?.();
+        for (const { id, outcome } of settled) this.#callers.get(id)?.end(outcome);
         if (effects.some(({ type }) => type === "dial"))
           for (const listener of this.#dialListeners) listener();
       },

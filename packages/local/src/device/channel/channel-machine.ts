@@ -28,6 +28,7 @@ export class ChannelMachine {
   /** By the id of their one request. */
   readonly #watches = new Map<number, RequestQueue>();
   readonly #watchRate: RateShare;
+  readonly #sent: number[] = [];
   readonly #settled: Settled[] = [];
   #idleSinceMs: number | undefined;
 
@@ -52,7 +53,8 @@ export class ChannelMachine {
     // Runs again to schedule the timeouts of the requests that were just sent.
     if (!this.#isIdle) this.#connector.advance();
     this.#closeIfIdle();
-    return { effects: core.effects, wakeAtMs: core.wakeAtMs, settled: this.#settled.splice(0) };
+    const { effects, wakeAtMs } = core;
+    return { effects, wakeAtMs, sent: this.#sent.splice(0), settled: this.#settled.splice(0) };
   }
 
   get #queues(): readonly RequestQueue[] {
@@ -96,9 +98,12 @@ export class ChannelMachine {
   }
 
   #newQueue(rate: RateShare): RequestQueue {
-    return new RequestQueue(this.#core, this.#connector, rate, (settled) => {
-      this.#watches.delete(settled.id);
-      this.#settled.push(settled);
+    return new RequestQueue(this.#core, this.#connector, rate, {
+      sent: (id) => this.#sent.push(id),
+      settled: (settled) => {
+        this.#watches.delete(settled.id);
+        this.#settled.push(settled);
+      },
     });
   }
 

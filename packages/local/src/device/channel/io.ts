@@ -29,7 +29,7 @@ export interface RequestTerms {
   readonly owner: Owner;
   /**
    * Names a long write that always has the same effect. If it fails for lack of a connection, and
-   * the next write has the same name, the channel continues with the pieces of the first.
+   * the next long write has the same name, the channel continues with the pieces of the first.
    */
   readonly resumeAs?: string | undefined;
 }
@@ -54,5 +54,7 @@ export interface Settled {
 }
 
 export interface ChannelEffects extends RunnerEffects {
+  /** The ids of the requests of which all is now on its way. */
+  readonly sent: readonly number[];
   readonly settled: readonly Settled[];
 }

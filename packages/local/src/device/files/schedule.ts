@@ -29,6 +29,8 @@ export interface Effort {
 type Reason = "servers" | "user" | "quota" | "sweep";
 
 export class Schedule {
+  /** Whether the last task has failed, and none has made progress since. */
+  isFailing = false;
   readonly #random: () => number;
   readonly #pauses = new Map<Reason, { readonly failures: number; readonly untilMs: number }>();
   /** The keys of the files whose user was not signed in. */
@@ -62,6 +64,7 @@ export class Schedule {
   }
 
   ended(task: FileTask, result: TaskResult, effort: Effort, nowMs: number): void {
+    this.isFailing = result.type === "error";
     if (effort.chunks > 0 || result.type === "done") this.#pauses.delete("servers");
     if (result.type === "error") return this.#failed(task, result.failure, effort, nowMs);
     if (task.type === "sweep") this.#pauses.delete("sweep");

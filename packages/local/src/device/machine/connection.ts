@@ -28,6 +28,11 @@ export interface Asked<R extends Reply = Reply> {
   done(answer: Answer<R>): void;
 }
 
+interface Owed extends Asked {
+  readonly atMs: number;
+  readonly bytes: number;
+}
+
 export class Connection {
   /** Whether the server has digests, pieces and many prefixes. */
   readonly hasDevices: boolean;
@@ -38,7 +43,8 @@ export class Connection {
   /** Whether a request has succeeded. */
   isUseful = false;
   readonly #core: Core;
-  readonly #asked = new Map<number, Asked & { readonly atMs: number; readonly bytes: number }>();
+  /** The pieces of a request share its id, and are answered in order. */
+  readonly #asked = new Map<number, Owed[]>();
   #heardAtMs: number;
 
   constructor(
@@ -56,12 +62,13 @@ export class Connection {
 
   /** Since when a reply is owed, and nothing has arrived; infinite if none is owed. */
   get silentSinceMs(): number {
-    const owed = Array.from(this.#asked.values(), ({ atMs, waitMs = 0 }) => atMs + waitMs);
+    const owed = [...this.#asked.values()].flat().map(({ atMs, waitMs = 0 }) => atMs + waitMs);
     return Math.max(this.#heardAtMs, Math.min(...owed));
   }
 
   send<R extends Reply>(id: number, frame: Uint8Array, asked: Asked<R>): void {
-    this.#asked.set(id, { ...(asked as Asked), atMs: this.#core.nowMs, bytes: frame.length });
+    const owed = { ...(asked as Asked), atMs: this.#core.nowMs, bytes: frame.length };
+    this.#asked.set(id, [...(this.#asked.get(id) ?? []), owed]);
     this.#core.effects.push({ type: "send", frame });
   }
 
@@ -79,9 +86,10 @@ export class Connection {
     if (reply === undefined) return broken;
     const failure = reply.type === "errorReply" ? failureOfReply(reply) : undefined;
     if (failure?.code === "VC_STOPPED") return failure;
-    const asked = this.#asked.get(reply.id);
+    const [asked, ...later] = this.#asked.get(reply.id) ?? [];
     if (asked === undefined || !(failure ?? asked.replies.includes(reply.type))) return broken;
-    this.#asked.delete(reply.id);
+    if (later.length > 0) this.#asked.set(reply.id, later);
+    else this.#asked.delete(reply.id);
     const tookMs = this.#core.nowMs - asked.atMs;
     if (failure === undefined) {
       this.isUseful = true;
@@ -94,10 +102,9 @@ export class Connection {
 
   /** @param isFault whether the link has failed, perhaps because a message was too long for it */
   end(isFault: boolean): void {
-    for (const asked of this.#asked.values()) {
-      if (isFault) asked.sizer?.shrink();
-      asked.done({ type: "disconnected" });
-    }
+    const owed = [...this.#asked.values()].flat();
+    if (isFault) for (const sizer of new Set(owed.map((asked) => asked.sizer))) sizer?.shrink();
+    for (const asked of owed) asked.done({ type: "disconnected" });
     this.#asked.clear();
   }
 }

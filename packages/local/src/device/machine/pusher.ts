@@ -98,6 +98,7 @@ export class Pusher {
       this.#backoff.reset();
       return;
     }
+    if (connection !== undefined) this.#transmitter.advance();
     if (connection === undefined || this.#isBusy || !this.#puller.allowsPush(connection)) return;
     if (!this.#backoff.isOver || !this.#rate.isDue) return;
     const upload = this.#upload;

@@ -1,15 +1,16 @@
 /**
- * Sends one request at a time: whole, or in pieces that survive a disconnect.
+ * Sends requests within a window: whole, or one at a time in pieces that survive a disconnect.
  * @see SPEC.md D-15, R-21
  */
 import { FRAME_HEADER_BYTES } from "@vclock/protocol";
 import { encodePiece, type PieceReply } from "@vclock/protocol/internal";
 import { failureOf } from "../failure.js";
 import { excessOf } from "../outbox/check.js";
-import type { Answer, Connection, Reply } from "./connection.js";
+import type { Answer, Asked, Connection, Reply } from "./connection.js";
 import type { Connector } from "./connector.js";
 import type { Core } from "./core.js";
 import { MessageSizer } from "./message-sizer.js";
+import { SendWindow } from "./send-window.js";
 
 /** Messages are sized up to this. A request of up to twice the current size is sent whole. */
 const MESSAGE_BYTES_MAX = 256 * 1024;
@@ -25,6 +26,8 @@ export interface Transmission<R extends Reply> {
   readonly isLong: boolean;
   /** How long the server may wait for a change before it replies. */
   readonly waitMs?: number | undefined;
+  /** The size of the reply, if it is known to be long. */
+  readonly replyBytes?: number | undefined;
 }
 
 /** `partial`: the server needs more pieces. Call `send` again. */
@@ -39,13 +42,34 @@ interface Upload {
   readonly connection: Connection;
 }
 
+/** The pieces of a long request that are in flight together. */
+interface Flight<R extends Reply> {
+  readonly connection: Connection;
+  readonly transmission: Transmission<R>;
+  readonly body: Uint8Array;
+  readonly done: (result: Transmitted<R>) => void;
+  /** The offset of its first piece. */
+  readonly first: number;
+  /** The offset of its next piece. */
+  sent: number;
+  /** How many have no reply yet. */
+  pieces: number;
+  /** Whether the server is known to take the next piece. If not, the flight gets no more. */
+  isInStep: boolean;
+  /** The first answer that was not an offset. */
+  ending?: Answer<R> | "no-room";
+}
+
 export class Transmitter<R extends Exclude<Reply, PieceReply>> {
   readonly #core: Core;
   readonly #connector: Connector;
   readonly #sizer = new MessageSizer(MESSAGE_BYTES_MAX);
+  readonly #window = new SendWindow();
   /** A server keeps the pieces of one request for each sender. */
   readonly #sender: string;
+  #connection: Connection | undefined;
   #upload: Upload | undefined;
+  #flight: Flight<R> | undefined;
 
   constructor(core: Core, connector: Connector) {
     this.#core = core;
@@ -62,15 +86,47 @@ export class Transmitter<R extends Exclude<Reply, PieceReply>> {
     return connection.hasDevices && this.#isOversized(frame);
   }
 
-  /** Sends the request, or its next piece. `done` may be called at once. */
+  /** Whether the window lets a message of this size pass, in the direction that has the bytes. */
+  hasRoomFor(bytes: number): boolean {
+    return this.#window.hasRoomFor(bytes);
+  }
+
+  /** Whether the long request in flight has no more pieces to send. */
+  get hasSentLastPiece(): boolean {
+    return this.#flight?.sent === this.#flight?.body.length;
+  }
+
+  /**
+   * Sends the request, or its next pieces. `done` is called once, when nothing of it is in flight.
+   * That may be at once. Until then, no other long request may be sent.
+   */
   send(
     connection: Connection,
     transmission: Transmission<R>,
     done: (result: Transmitted<R>) => void,
   ): void {
-    if (transmission.isLong && connection.hasDevices)
-      this.#sendPiece(connection, transmission, done);
-    else this.#sendWhole(connection, transmission, done);
+    if (connection !== this.#connection) this.#window.restart();
+    this.#connection = connection;
+    if (!transmission.isLong || !connection.hasDevices)
+      return this.#sendWhole(connection, transmission, done);
+    const { id, frame } = transmission;
+    const upload = this.#upload?.id === id ? this.#upload : { id, offset: 0, connection };
+    const { offset } = upload;
+    const body = frame.subarray(FRAME_HEADER_BYTES);
+    const start = { first: offset, sent: offset, pieces: 0 };
+    // On a new connection, an empty piece asks how much has arrived.
+    const isInStep = upload.connection === connection;
+    this.#upload = upload;
+    this.#flight = { connection, transmission, body, done, isInStep, ...start };
+    this.#sendPiece(this.#flight, isInStep ? this.bytes : 0);
+    this.advance();
+  }
+
+  /** Adds pieces to those in flight, while the window has room. */
+  advance(): void {
+    const flight = this.#flight;
+    while (flight?.isInStep && !this.hasSentLastPiece && this.hasRoomFor(this.bytes))
+      this.#sendPiece(flight, this.bytes);
   }
 
   #isOversized(frame: Uint8Array): boolean {
@@ -79,7 +135,7 @@ export class Transmitter<R extends Exclude<Reply, PieceReply>> {
 
   #sendWhole(
     connection: Connection,
-    { id, frame, reply, waitMs: watchMs }: Transmission<R>,
+    { id, frame, reply, waitMs: watchMs, replyBytes = 0 }: Transmission<R>,
     done: (answer: Answer<R>) => void,
   ): void {
     // An older server would close the connection without a reply.
@@ -89,35 +145,58 @@ export class Transmitter<R extends Exclude<Reply, PieceReply>> {
     if (excess !== undefined)
       return done({ type: "error", failure: failureOf(excess), isNoMember: false });
     const waitMs = this.#isOversized(frame) ? frame.length / BYTES_PER_MS_MIN : watchMs;
-    this.#connector.send<R>(id, frame, { replies: [reply], waitMs, sizer: this.#sizer, done });
+    this.#sendFrame<R>(id, frame, replyBytes, { replies: [reply], waitMs, done });
   }
 
-  #sendPiece(
-    connection: Connection,
-    transmission: Transmission<R>,
-    done: (result: Transmitted<R>) => void,
-  ): void {
-    const { id, frame } = transmission;
-    if (this.#upload?.id !== id) this.#upload = { id, offset: 0, connection };
-    const { offset } = this.#upload;
-    // On a new connection, an empty piece asks how much has arrived.
-    const length = this.#upload.connection === connection ? this.bytes : 0;
-    const body = frame.subarray(FRAME_HEADER_BYTES);
+  #sendPiece(flight: Flight<R>, length: number): void {
+    const { body, sent: offset } = flight;
+    const { id, reply } = flight.transmission;
     const bytes = body.subarray(offset, offset + length);
     const piece = { id, sender: this.#sender, size: body.length, offset, bytes };
-    const answered = (answer: Answer<Reply>): void => {
-      if (answer.type !== "reply" || answer.reply.type !== "pieceReply")
-        return done(answer as Answer<R>);
-      const received = answer.reply.offset;
-      // Without an offset, the server has no room for pieces.
-      if (received === undefined) return this.#sendWhole(connection, transmission, done);
-      this.#upload = { id, offset: received, connection };
-      done({ type: "partial", hasAdvanced: received > offset });
-    };
-    this.#connector.send<Reply>(id, encodePiece({ type: "piece", ...piece }), {
-      replies: [transmission.reply, "pieceReply"],
-      sizer: this.#sizer,
-      done: answered,
+    flight.sent += bytes.length;
+    flight.pieces++;
+    this.#sendFrame<Reply>(id, encodePiece({ type: "piece", ...piece }), 0, {
+      replies: [reply, "pieceReply"],
+      done: (answer) => this.#pieceAnswered(flight, offset + bytes.length, answer),
     });
+  }
+
+  #pieceAnswered(flight: Flight<R>, end: number, answer: Answer<Reply>): void {
+    const { connection, transmission } = flight;
+    const reply = answer.type === "reply" ? answer.reply : undefined;
+    const offset = reply?.type === "pieceReply" ? reply.offset : undefined;
+    if (offset !== undefined) this.#upload = { id: transmission.id, offset, connection };
+    // Without an offset, the server has no room for pieces.
+    else flight.ending ??= reply?.type === "pieceReply" ? "no-room" : (answer as Answer<R>);
+    flight.isInStep &&= offset === end;
+    flight.pieces--;
+    if (flight.pieces === 0) this.#endFlight(flight);
+  }
+
+  #endFlight({ connection, transmission, first, ending, done }: Flight<R>): void {
+    const hasAdvanced = (this.#upload?.offset ?? 0) > first;
+    this.#flight = undefined;
+    if (ending === "no-room") {
+      // A later piece may have found the connection closed.
+      if (this.#connector.ready === connection) this.#sendWhole(connection, transmission, done);
+      else done({ type: "disconnected" });
+    } else if (ending === undefined || (ending.type === "disconnected" && hasAdvanced)) {
+      done({ type: "partial", hasAdvanced });
+    } else done(ending);
+  }
+
+  #sendFrame<A extends Reply>(
+    id: number,
+    frame: Uint8Array,
+    replyBytes: number,
+    asked: Asked<A>,
+  ): void {
+    const arrived = this.#window.add(Math.max(frame.length, replyBytes));
+    const done = (answer: Answer<A>): void => {
+      arrived(answer.type === "reply" ? answer.tookMs : undefined);
+      if (answer.type === "disconnected") this.#window.shrink();
+      asked.done(answer);
+    };
+    this.#connector.send<A>(id, frame, { ...asked, sizer: this.#sizer, done });
   }
 }

@@ -1,0 +1,75 @@
+/** One attempt to download a file. It hashes each chunk while the next ones arrive. */
+import { sha256 } from "@noble/hashes/sha2.js";
+import { bytesToHex } from "@noble/hashes/utils.js";
+import type { FileRef, FileState } from "./api.js";
+import { CHUNK_BYTES, readChunk } from "./layout.js";
+import { DAMAGED, type RemoteFile } from "./remote.js";
+
+/** How many chunks are requested at a time. The channel sends as many as the link takes. */
+const CHUNKS_AHEAD = 4;
+
+export type Outcome = Exclude<FileState, { type: "loading" }>;
+
+/** A download, which keeps its bytes from one attempt to the next. */
+export interface Download {
+  readonly file: FileRef;
+  /** What has arrived of each chunk. */
+  readonly chunks: Blob[];
+  readonly signal: AbortSignal;
+  readonly onProgress?: (loadedBytes: number) => void;
+}
+
+/** It can leave requests in flight. The caller must abort them. */
+export async function attempt(download: Download, remote: RemoteFile): Promise<Outcome> {
+  const { file, chunks } = download;
+  const index = await remote.index();
+  if (typeof index === "string") return withoutContent(index);
+  report(download);
+  const loads: Promise<boolean>[] = [];
+  const hash = sha256.create();
+  for (const at of index.keys()) {
+    while (loads.length < Math.min(at + CHUNKS_AHEAD, index.length)) {
+      const load = loadChunk(download, remote, index, loads.length);
+      // The loop may end before it awaits this chunk.
+      load.catch(() => {});
+      loads.push(load);
+    }
+    // The file may have been deleted during the download.
+    if (!(await loads[at])) return withoutContent(await remote.index());
+    hash.update(await readChunk(chunks[at] as Blob, 0));
+  }
+  const blob = new Blob(chunks.splice(0), { type: file.type });
+  const isIntact = bytesToHex(hash.digest()) === file.hash;
+  return isIntact ? { type: "ready", blob } : { type: "failed", error: DAMAGED };
+}
+
+/** @returns `false` if the servers lack the chunk */
+async function loadChunk(
+  download: Download,
+  remote: RemoteFile,
+  index: readonly number[],
+  at: number,
+): Promise<boolean> {
+  const { file, chunks } = download;
+  const start = at * CHUNK_BYTES;
+  let chunk = (chunks[at] ??= new Blob());
+  while (chunk.size < Math.min(CHUNK_BYTES, file.size - start)) {
+    const bytes = await remote.readSlice(index, start + chunk.size);
+    if (bytes === undefined) return false;
+    chunk = new Blob([chunk, bytes as BlobPart]);
+    chunks[at] = chunk;
+    report(download);
+  }
+  return true;
+}
+
+function report({ file, chunks, onProgress }: Download): void {
+  const loadedBytes = chunks.reduce((sum, { size }) => sum + size, 0);
+  if (loadedBytes < file.size) onProgress?.(loadedBytes);
+}
+
+function withoutContent(index: readonly number[] | "absent" | "deleted"): Outcome {
+  if (index === "deleted") return { type: "deleted" };
+  if (index === "absent") return { type: "missing", error: undefined };
+  return { type: "failed", error: DAMAGED };
+}
