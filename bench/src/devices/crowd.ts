@@ -15,7 +15,13 @@ import {
   REPLY_FRAME_BYTES_MAX,
   ValueTag,
 } from "@vclock/protocol";
-import { isComplete, LISTING_CREDENTIALS_VERSION, WEBSOCKET_PATH } from "@vclock/protocol/internal";
+import {
+  decodeStreamMessage,
+  encodeStreamMessage,
+  isComplete,
+  LISTING_CREDENTIALS_VERSION,
+  WEBSOCKET_PATH,
+} from "@vclock/protocol/internal";
 import { openingFrames } from "@vclock/sdk/internal";
 import { WebSocket } from "ws";
 
@@ -25,8 +31,12 @@ const BACKOFF_MS = { first: 100, max: 10_000 };
 const TIMEOUT_MS = 10_000;
 const CONNECT_TIMEOUT_MS = 8_000;
 
+const PAGE_BYTES = 65_536;
+/** The first window of a device's stream, and the smallest, to which it falls after that. */
+const WINDOW_BYTES = { first: 49_152, min: 8_192 };
+
 type Asked = Partial<ChangesRequest>;
-/** Yields requests, and gets their replies. */
+/** Yields the request for a stream, and gets the stream's last reply. */
 type Steps<Result> = Generator<Asked, Result, ChangesReply>;
 
 export class Crowd {
@@ -68,6 +78,8 @@ class Device {
   #failures = 0;
   #lastId = 0;
   #socket: WebSocket | undefined;
+  /** The open stream, and the bytes of its window that have arrived since the last credit. */
+  #stream = { id: 0, taken: 0, window: 0, bytes: 0 };
   /** The edit in flight, and how many of its two replies are missing. */
   #edit: { missing: number; readonly end: (error?: Error) => void } | undefined;
   /** Ends the connection, or the pause before the next one. */
@@ -109,20 +121,35 @@ class Device {
   }
 
   *#sync(run: string): Steps<never> {
-    this.#clock = yield* pages(this.#clock, { wantsReceipts: true });
+    this.#clock = (yield { since: this.#clock, wantsReceipts: true }).next;
     // A server that has restarted may have lost data. A device compares digests to find out.
     if (this.#run !== undefined && this.#run !== run) {
-      yield* pages(VersionVector.empty, { wantsDigest: true });
-      this.#clock = yield* pages(this.#clock, {});
+      yield { since: VersionVector.empty, wantsDigest: true };
+      this.#clock = (yield { since: this.#clock }).next;
     }
     this.#run = run;
     this.#setOnline(true);
-    for (;;) {
-      const { next, changes, receipts = [] } = yield { since: this.#clock, waitMs: WAIT_MS };
-      this.#clock = next;
-      if (changes.length > 0) this.#crowd.onChange();
-      if (receipts.length > 0) this.#confirmEdit();
+    for (;;) yield { since: this.#clock, waitMs: WAIT_MS };
+  }
+
+  /** Takes a reply of the open stream, and gives credit as a device does. */
+  #takeReply(reply: ChangesReply, bytes: number): void {
+    const { next, changes, receipts = [] } = reply;
+    const stream = this.#stream;
+    this.#failures = 0;
+    stream.taken++;
+    stream.bytes += bytes;
+    if (this.#isOnline ? 2 * stream.bytes >= stream.window : !isComplete(reply)) {
+      const { id, taken } = stream;
+      const window = this.#isOnline ? WINDOW_BYTES.min : stream.window;
+      this.#stream = { id, taken, window, bytes: 0 };
+      const credit = { type: "credit", id, taken, window, bytesMax: PAGE_BYTES } as const;
+      this.#socket?.send(encodeStreamMessage(credit));
     }
+    if (!this.#isOnline) return;
+    this.#clock = next;
+    if (changes.length > 0) this.#crowd.onChange();
+    if (receipts.length > 0) this.#confirmEdit();
   }
 
   #connect(): void {
@@ -132,15 +159,20 @@ class Device {
     const decoder = new FrameDecoder(REPLY_FRAME_BYTES_MAX);
     const timer = setTimeout(() => socket.terminate(), CONNECT_TIMEOUT_MS).unref();
     let steps: Steps<never> | undefined;
+    let last: ChangesReply | undefined;
     const take = (body: Uint8Array): void => {
-      const message = steps ? decodeClientReply(body) : decodeHelloReply(body);
+      const message = steps
+        ? (decodeStreamMessage("streamEnd", body) ?? decodeClientReply(body))
+        : decodeHelloReply(body);
       if (message.type === "hello") {
         clearTimeout(timer);
         steps = this.#sync(message.run);
         socket.send(this.#frameOf(steps.next().value));
-      } else if (steps && message.type === "changesReply") {
-        this.#failures = 0;
-        socket.send(this.#frameOf(steps.next(message).value));
+      } else if (message.type === "changesReply") {
+        last = message;
+        this.#takeReply(message, body.length);
+      } else if (steps && last && message.type === "streamEnd") {
+        socket.send(this.#frameOf(steps.next(last).value));
       } else if (message.type === "writeReply") this.#confirmEdit();
       else socket.terminate();
     };
@@ -169,14 +201,16 @@ class Device {
   }
 
   #frameOf({ since, waitMs = 0, wantsReceipts, wantsDigest }: Asked): Uint8Array {
+    this.#stream = { id: ++this.#lastId, taken: 0, window: WINDOW_BYTES.first, bytes: 0 };
     return encodeClientRequest({
       type: "changes",
-      id: ++this.#lastId,
+      id: this.#stream.id,
+      window: this.#stream.window,
       ...this.#common,
       since,
       session: this.#clock,
       limit: 5_000,
-      bytesMax: 65_536,
+      bytesMax: PAGE_BYTES,
       unmerged: false,
       waitMs,
       timeoutMs: TIMEOUT_MS + waitMs,
@@ -184,11 +218,4 @@ class Device {
       wantsDigest,
     });
   }
-}
-
-/** Asks for changes until it has all of them. @returns the clock that they reach */
-function* pages(since: VersionVector, asked: Asked): Steps<VersionVector> {
-  let reply = yield { since, ...asked };
-  while (!isComplete(reply)) reply = yield { since: reply.next, wantsDigest: asked.wantsDigest };
-  return reply.next;
 }

@@ -16,6 +16,7 @@ import {
   encodePeerMessage,
 } from "./codec/codec.js";
 import { decodePiece, encodePiece } from "./devices/pieces.js";
+import { decodeStreamMessage, encodeStreamMessage } from "./devices/stream-messages.js";
 import { FRAME_HEADER_BYTES } from "./base/limits.js";
 import {
   goldenCredentials,
@@ -34,6 +35,7 @@ import {
   goldenDeviceRequests,
   goldenPieces,
 } from "../test/support/golden-devices.js";
+import { goldenStreams } from "../test/support/golden-streams.js";
 import {
   goldenFullCredentials,
   goldenFullReplies,
@@ -108,6 +110,11 @@ const rows: readonly Row[] = [
     goldenPieces,
     encodePiece,
     (body) => decodePiece("piece", body) ?? decodePiece("pieceReply", body),
+  ),
+  ...rowsOf(
+    goldenStreams,
+    encodeStreamMessage,
+    (body) => decodeStreamMessage("credit", body) ?? decodeStreamMessage("streamEnd", body),
   ),
 ];
 

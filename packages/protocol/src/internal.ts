@@ -34,6 +34,8 @@ export {
 export { LONE_SURROGATE } from "./base/utf8.js";
 export { writeAny } from "./msgpack/write-any.js";
 export * from "./devices/abridge.js";
+export * from "./devices/change-stream.js";
+export * from "./devices/stream-messages.js";
 export * from "./devices/pieces.js";
 export * from "./devices/fingerprint.js";
 export * from "./devices/uploads.js";
@@ -43,6 +45,7 @@ export * from "./records/layout.js";
 export { faultOf, type Need, roleNeeded } from "./spaces/check/changes.js";
 export * from "./spaces/check/check.js";
 export type * from "./spaces/check/steps.js";
+export * from "./spaces/check/stream.js";
 export * from "./spaces/keys.js";
 export * from "./spaces/roles.js";
 export * from "./spaces/standing.js";

@@ -4,13 +4,19 @@
  */
 import { isDeepStrictEqual } from "node:util";
 import { VersionVector } from "@vclock/clock";
-import type { ClientReply, ClientRequest, ErrorReply } from "@vclock/protocol";
-import type { SpaceSteps } from "@vclock/protocol/internal";
+import type { ChangesRequest, ClientReply, ClientRequest, ErrorReply } from "@vclock/protocol";
+import {
+  type Applicant,
+  checkSpaces,
+  type SpaceRequest,
+  type SpaceSteps,
+  StreamCheck,
+} from "@vclock/protocol/internal";
 import { failure } from "../errors/failure.js";
 import { type Access, type Asker, type Caller, TOKEN_EXPIRED } from "./access.js";
 import { hasExpired } from "./issuers.js";
 import { isAllowed, REQUEST_NEEDS } from "./rules.js";
-import { asMember, spaceKeysOf, spaceSteps, spansOwnSpaces } from "./spaces.js";
+import { applicantOf, asMember, spaceKeysOf, spansOwnSpaces } from "./spaces.js";
 import { UNRESTRICTED, type User } from "./user.js";
 import {
   denial as noPermission,
@@ -140,6 +146,22 @@ export class Session {
   }
 
   /**
+   * Counts a further reply of a stream as a request. The stream ends if the permissions change, so
+   * they need no new check.
+   *
+   * @returns how many milliseconds it has to wait, or the reply if that is too long
+   */
+  admitNext(request: ChangesRequest): number | ErrorReply {
+    const user = this.#user;
+    const { limits } = this.#access;
+    if (user === UNRESTRICTED || this.#caller === undefined) return 0;
+    const waitMs = limits.waitMs(user);
+    if (waitMs > DELAY_MS_MAX) return this.#overload(request);
+    limits.requested(user);
+    return waitMs;
+  }
+
+  /**
    * Counts an upload in pieces as one request. Its keys are not known yet.
    *
    * @returns the reply if the user is above its rate, or may write nothing
@@ -182,10 +204,20 @@ export class Session {
 
   /** @param isAlone whether this server is a whole cluster */
   spaceSteps(request: ClientRequest, isAlone: boolean): SpaceSteps | undefined {
+    const applicant = this.#applicantOf(request, isAlone);
+    return applicant && checkSpaces(request as SpaceRequest, applicant);
+  }
+
+  /** The check of the roles for a stream. It holds until the user's permissions change. */
+  streamCheck(request: ChangesRequest, isAlone: boolean): StreamCheck {
+    return new StreamCheck(request, this.#applicantOf(request, isAlone));
+  }
+
+  #applicantOf(request: ClientRequest, isAlone: boolean): Applicant | undefined {
     const list = this.#isUnfiltered ? undefined : this.#access.list;
     if (list === undefined) return undefined;
     const ruled = ruleDemandsOf(this.#user, request);
-    return spaceSteps(list, this.#user, request, { server: this.#server, isAlone, ruled });
+    return applicantOf(list, this.#user, request, { server: this.#server, isAlone, ruled });
   }
 
   /** A reply, as the client gets it. @param request as the client sent it */

@@ -8,14 +8,11 @@ import { createHash } from "node:crypto";
 import type { ClientRequest } from "@vclock/protocol";
 import {
   type Applicant,
-  checkSpaces,
   isMembership,
   isWrite,
   prefixesOf,
   type SpaceKey,
   spaceKeyOf,
-  type SpaceRequest,
-  type SpaceSteps,
 } from "@vclock/protocol/internal";
 import type { IssuerEntry } from "./access-list.js";
 import { REQUEST_NEEDS } from "./rules.js";
@@ -90,13 +87,13 @@ export function spansOwnSpaces(user: User, request: ClientRequest): boolean {
   );
 }
 
-/** The steps of a request that needs a role, or writes to a space; `undefined` for any other. */
-export function spaceSteps(
+/** For the check of a request that needs a role, or writes to a space; else `undefined`. */
+export function applicantOf(
   { issuers, banned }: Issued,
   user: User,
   request: ClientRequest,
   { server, isAlone, ruled }: Pick<Applicant, "server" | "isAlone" | "ruled">,
-): SpaceSteps | undefined {
+): Applicant | undefined {
   const keys = spaceKeysOf(user, request);
   const needsRound = !isAlone && "consistency" in request && request.consistency !== "one";
   const grantedSpace = (key: string): SpaceKey | undefined => {
@@ -110,7 +107,7 @@ export function spaceSteps(
     ? (key: string) => guardedSpace(user, needsOf(request), key)
     : undefined;
   if ((keys ?? granted ?? spanned) === undefined) return undefined;
-  return checkSpaces(request as SpaceRequest, {
+  return {
     user: user.name,
     server,
     isAlone,
@@ -121,7 +118,7 @@ export function spaceSteps(
     hash,
     mayWrite: (prefix) => may(user, "write", prefix),
     isBanned: (name) => banned.has(name),
-  });
+  };
 }
 
 function spacesIn(

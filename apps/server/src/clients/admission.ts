@@ -9,6 +9,7 @@
  */
 import type { VersionVector } from "@vclock/clock";
 import {
+  type ChangesRequest,
   type ClientReply,
   type ClientRequest,
   type ErrorReply,
@@ -40,6 +41,7 @@ import { MemoryBudget, SMALL_BYTES } from "./memory-budget.js";
 import { Pool, WatchPool } from "./pool.js";
 import { bytesOfReply, expectedBytes } from "./reply-bytes.js";
 import { SpaceChecks } from "./space-checks.js";
+import { Stream } from "./stream.js";
 
 /**
  * The minimum timeout of a step in a space: the role is checked again even after a watch has used
@@ -145,7 +147,7 @@ export class Admission {
 
   /**
    * Takes a request. Its transport gets exactly one reply, possibly before this returns, unless the
-   * client is closed first.
+   * client is closed first. Only a stream has more replies.
    *
    * @param requestBytes the memory that the request takes while it waits
    * @param at for a read that a worker has answered before: the clock of that reply
@@ -170,12 +172,15 @@ export class Admission {
       request,
       at,
       since,
+      stream: undefined,
       pool,
       requestBytes,
       replyBytes: 0,
       check: undefined,
       giveUp: undefined,
     };
+    if (request.type === "changes" && request.window !== undefined)
+      waiting.stream = this.#openStream(client, waiting, request);
     client.waiting.set(request.id, waiting);
     this.#reserve(client, requestBytes);
     if (delayMs === 0) this.#start(client, waiting, request);
@@ -202,8 +207,15 @@ export class Admission {
       this.#awaitRoom(client, waiting, bytes);
       return;
     }
-    this.#forget(client, waiting);
-    this.#answer(client, request, since, reply, bytes);
+    const { stream } = waiting;
+    if (stream === undefined) {
+      this.#forget(client, waiting);
+      return this.#answer(client, request, since, reply, bytes);
+    }
+    this.#endAsking(client, waiting);
+    waiting.giveUp = paused;
+    stream.sent(this.#send(client, request, since, reply, bytes), performance.now());
+    client.transport.changed?.();
   }
 
   /** Fails waiting requests of a client with `stopped`: by default, all. */
@@ -286,6 +298,24 @@ export class Admission {
     return type === "changes" || type === "trace" ? watches : requests;
   }
 
+  #openStream(client: Client, waiting: Waiting, first: ChangesRequest): Stream | undefined {
+    const { handle, session, transport } = client;
+    const { outlet } = transport;
+    if (outlet === undefined) return undefined;
+    const ask = (request: ChangesRequest, nowMs: number, pauseMs: number): void => {
+      waiting.request = request;
+      waiting.since = nowMs + pauseMs;
+      const delayMs = session.admitNext(request);
+      if (typeof delayMs === "object") return this.reply({ client: handle, reply: delayMs });
+      endWait(waiting);
+      if (delayMs + pauseMs === 0) this.#start(client, waiting, request);
+      else this.#delay(client, waiting, Math.max(delayMs, pauseMs));
+    };
+    const forget = (): void => this.#forget(client, waiting);
+    const isAlone = this.#isAlone;
+    return new Stream(first, waiting.since, { session, outlet, isAlone, ask, forget });
+  }
+
   #delay(client: Client, waiting: Waiting, delayMs: number): void {
     const timer = setTimeout(() => {
       endWait(waiting);
@@ -336,7 +366,9 @@ export class Admission {
     const { handle, session } = client;
     this.#expect(client, waiting, replyBytes);
     const request = session.narrow(asked);
-    const steps = session.spaceSteps(request, this.#isAlone);
+    const steps =
+      waiting.stream?.steps(request as ChangesRequest) ??
+      session.spaceSteps(request, this.#isAlone);
     const done = (reply: ClientReply): void => this.reply({ client: handle, reply });
     if (request.type === "trace") {
       waiting.giveUp = this.#parts.traces.ask(request, done);
@@ -387,6 +419,18 @@ export class Admission {
     reply: ClientReply,
     bytes: number,
   ): void {
+    this.#send(client, request, since, reply, bytes);
+    client.transport.changed?.();
+  }
+
+  /** @returns the reply as it was sent */
+  #send(
+    client: Client,
+    request: ClientRequest,
+    since: number,
+    reply: ClientReply,
+    bytes: number,
+  ): ClientReply {
     const { session, transport } = client;
     const allowed = this.#isTooLarge(request, bytes)
       ? tooLarge(this.#server, request, reply, replyTooLarge(this.#replyBytesMax))
@@ -394,7 +438,7 @@ export class Admission {
     const sent = transport.send(request, session.show(request, allowed));
     const outcome = sent.type === "errorReply" ? (sent.reason ?? sent.code) : "ok";
     this.#count(client, request, since, outcome);
-    transport.changed?.();
+    return sent;
   }
 
   /**
@@ -428,13 +472,20 @@ export class Admission {
   }
 
   #forget(client: Client, waiting: Waiting): void {
+    client.waiting.delete(waiting.request.id);
+    waiting.stream?.ended();
+    waiting.pool?.take(client.session.account, -1);
+    this.#endAsking(client, waiting);
+    this.#reserve(client, -waiting.requestBytes);
+  }
+
+  /** Frees what a request holds for one reply. */
+  #endAsking(client: Client, waiting: Waiting): void {
     const { check } = waiting;
+    waiting.check = undefined;
     if (check !== undefined && this.#checks.end(check))
       this.#put(client, { type: "clientGone", client: check });
-    client.waiting.delete(waiting.request.id);
-    waiting.pool?.take(client.session.account, -1);
     this.#expect(client, waiting, 0);
-    this.#reserve(client, -waiting.requestBytes);
     endWait(waiting);
   }
 
@@ -446,7 +497,8 @@ export class Admission {
     const { handle, session, transport } = client;
     if (!session.renew()) return;
     const ids: number[] = [];
-    for (const { request, check, giveUp } of client.waiting.values()) {
+    for (const { request, check, giveUp, stream } of client.waiting.values()) {
+      stream?.interrupt();
       const reply = session.interrupt(request);
       if (reply === undefined) continue;
       if (check !== undefined)
@@ -463,6 +515,9 @@ export class Admission {
 function newPools(requestsMax: number, watchesMax: number): Pools {
   return { requests: new Pool(requestsMax), watches: new WatchPool(watchesMax) };
 }
+
+/** A stream between two replies waits outside the replica, and has nothing to cancel. */
+function paused(): void {}
 
 function endWait(waiting: Waiting): void {
   waiting.giveUp?.();

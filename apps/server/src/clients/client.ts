@@ -5,6 +5,7 @@ import type { ClientHandle, Input } from "@vclock/replica";
 import type { Session } from "../access/session.js";
 import type { BriefMap } from "./brief-map.js";
 import type { Pool } from "./pool.js";
+import type { Outlet, Stream } from "./stream.js";
 
 /** How the requests of each kind of client differ. */
 export const KINDS = {
@@ -27,6 +28,8 @@ export interface Transport {
   changed?(): void;
   /** Called when the permissions of its user have changed, or the user is gone. */
   renewed?(): void;
+  /** Set if it can carry streams of changes. */
+  readonly outlet?: Outlet;
   /** If set, the client's requests go here instead of to the server's `Front`. */
   readonly put?: ((input: Input) => void) | undefined;
 }
@@ -50,10 +53,11 @@ export interface Client {
 
 /** A request that waits for its reply. */
 export interface Waiting {
-  /** As the client sent it, with its timeout capped. */
-  readonly request: ClientRequest;
+  /** As the client sent it, with its timeout capped. In a stream, that for the next reply. */
+  request: ClientRequest;
   readonly at: VersionVector | undefined;
-  readonly since: number;
+  since: number;
+  stream: Stream | undefined;
   /** Where it is counted. */
   readonly pool: Pool | undefined;
   readonly requestBytes: number;
@@ -63,7 +67,7 @@ export interface Waiting {
   check: ClientHandle | undefined;
   /**
    * Cancels the wait. Set only while the request waits outside the replica: for the rate limit,
-   * memory or trace events.
+   * memory, credit or trace events.
    */
   giveUp: (() => void) | undefined;
 }

@@ -12,8 +12,11 @@ import {
   requestFrameBytesMax,
 } from "@vclock/protocol";
 import {
+  type Credit,
   decodePiece,
+  decodeStreamMessage,
   encodePiece,
+  encodeStreamMessage,
   type Piece,
   replyFor,
   supports,
@@ -71,6 +74,10 @@ interface Connected {
   arriving: Arriving | undefined;
   /** The request that was answered last. */
   answered: number | undefined;
+  /** The size of that reply. */
+  sentBytes: number;
+  /** Whether a stream may be waiting for the socket to drain. */
+  wasBacklogged: boolean;
   /** Whether it was notified that it is dismissed. */
   isNotified: boolean;
   /** Whether it has asked for changes as a device does. */
@@ -124,6 +131,11 @@ export class Clients {
     const client = admission.open(guest, {
       kind: "socket",
       send: (request, reply) => this.#send(connected, request, reply),
+      outlet: {
+        sentBytes: () => connected.sentBytes,
+        isBacklogged: () => this.#isBacklogged(connected),
+        end: (id) => connection.send(encodeStreamMessage({ type: "streamEnd", id })),
+      },
       changed: balance,
       renewed: () => this.#renewed(connected),
     });
@@ -136,6 +148,8 @@ export class Clients {
       user,
       arriving: undefined,
       answered: undefined,
+      sentBytes: 0,
+      wasBacklogged: false,
       isNotified: false,
       isDevice: false,
       isLaterDevice: false,
@@ -150,7 +164,7 @@ export class Clients {
       onFrame: (body) => this.#receive(connected, body),
       onPart: () => this.#makeRoom(connected),
       onClosed: (closed) => this.#gone(connected, closed),
-      onDrain: balance,
+      onDrain: () => this.#drained(connected),
     });
     log.debug(
       { event: "client-connected", remote: connection.remote, agent },
@@ -201,9 +215,29 @@ export class Clients {
   #receive(connected: Connected, body: Uint8Array): void {
     this.#endArrival(connected);
     connected.quiet.heard();
+    const credit = decodeStreamMessage("credit", body);
+    if (credit !== undefined) return this.#credit(connected, credit);
     const piece = decodePiece("piece", body);
     if (piece === undefined) this.#submit(connected, body);
     else this.#collect(connected, piece);
+  }
+
+  #credit(connected: Connected, credit: Credit): void {
+    connected.client.waiting.get(credit.id)?.stream?.credit(credit);
+    this.#balance(connected);
+  }
+
+  #isBacklogged(connected: Connected): boolean {
+    const isBacklogged = connected.connection.undrainedBytes > 0;
+    connected.wasBacklogged ||= isBacklogged;
+    return isBacklogged;
+  }
+
+  #drained(connected: Connected): void {
+    this.#balance(connected);
+    if (!connected.wasBacklogged) return;
+    connected.wasBacklogged = false;
+    for (const { stream } of connected.client.waiting.values()) stream?.resume(performance.now());
   }
 
   #collect(connected: Connected, piece: Piece): void {
@@ -251,7 +285,9 @@ export class Clients {
     const understood = connected.isLaterDevice ? reply : withFinalQuota(request, reply);
     let sent = reply;
     try {
-      connection.send(this.#frames.encode(replyFor(understood, guest.capabilities)));
+      const frame = this.#frames.encode(replyFor(understood, guest.capabilities));
+      connected.sentBytes = frame.length;
+      connection.send(frame);
     } catch (error) {
       sent = tooLarge(this.#parts.server, request, reply, messageOf(error));
       connection.send(encodeClientReply(sent));

@@ -10,7 +10,7 @@ import {
   type Refusal,
   type ServerHello,
 } from "@vclock/protocol";
-import { CAPABILITIES, DEVICES, withDetail } from "@vclock/protocol/internal";
+import { CAPABILITIES, DEVICES, STREAMS, withDetail } from "@vclock/protocol/internal";
 import { nameOfNode } from "@vclock/replica";
 import { formatCapability, lowestLimit } from "@vclock/replica/internal";
 
@@ -48,7 +48,13 @@ export const PATCHES = "patches";
 const FORMATS = "formats";
 
 /** New ones go last: `vc status` takes the longer list for the later release. */
-export const SERVER_CAPABILITIES: readonly string[] = [...CAPABILITIES, PATCHES, FORMATS, DEVICES];
+export const SERVER_CAPABILITIES: readonly string[] = [
+  ...CAPABILITIES,
+  PATCHES,
+  FORMATS,
+  DEVICES,
+  STREAMS,
+];
 
 /** What a person can do about a refusal between servers. */
 const ADVICE: Readonly<Record<Refusal["code"], string>> = {

@@ -1,7 +1,7 @@
 /** Devices and servers that break one rule each. The simulation must find them all. */
 import { CausalContext, VersionVector } from "@vclock/clock";
 import type { ChangesReply, Receipt, Writer } from "@vclock/protocol";
-import { DEVICES, isWrite, type WriteRequest } from "@vclock/protocol/internal";
+import { DEVICES, isWrite, STREAMS, type WriteRequest } from "@vclock/protocol/internal";
 import { Pull } from "../../src/device/cut/pull.js";
 import { Access } from "../../src/device/machine/access.js";
 import { Connection } from "../../src/device/machine/connection.js";
@@ -161,7 +161,7 @@ export const CANARIES: readonly (readonly [
     needing("slow", {
       hello: (hello) => ({
         ...hello,
-        capabilities: hello.capabilities?.filter((name) => name !== DEVICES),
+        capabilities: hello.capabilities?.filter((name) => name !== DEVICES && name !== STREAMS),
       }),
     }),
   ],

@@ -13,9 +13,11 @@ import {
   encodePiece,
   isWrite,
   prefixesOf,
+  STREAMS,
   Uploads,
 } from "@vclock/protocol/internal";
 import { FORBIDDEN } from "./history.js";
+import { Streams } from "./streams.js";
 import { checkTimes } from "./time/check.js";
 import type { World } from "./world.js";
 
@@ -23,6 +25,11 @@ export const ANONYMOUS = "anonymous";
 
 export function tokenOf(user: string): string {
   return `e30.${btoa(JSON.stringify({ sub: user }))}.c2ln`;
+}
+
+/** In some runs, the servers have no streams. */
+export function capabilitiesOf({ hasStreams }: World): string[] {
+  return [...CAPABILITIES, DEVICES, ...(hasStreams ? [STREAMS] : [])];
 }
 
 /** A connection, at its server. */
@@ -58,19 +65,24 @@ export class Edge {
         ? ANONYMOUS
         : (JSON.parse(atob(token.split(".")[1] as string)).sub as string);
     const own = { type: "hello", version: 1, cluster: "", role: "server", ...identity } as const;
-    const hello = { ...own, user, capabilities: [...CAPABILITIES, DEVICES] };
+    const hello = { ...own, user, capabilities: capabilitiesOf(this.#world) };
     const uploads = this.#uploads.get(identity.run) ?? new Uploads(1 << 22);
     this.#uploads.set(identity.run, uploads);
     const watches = new Set<() => void>();
-    const submit = (body: Uint8Array): void => {
-      const asked = decodeClientRequest(body);
+    const encode = (reply: ClientReply): Uint8Array =>
+      encodeClientReply(canary.reply?.(reply) ?? reply);
+    const streams = new Streams(this.#world, send, encode);
+    const ask = (asked: ClientRequest, take: (reply: ClientReply) => void): (() => void) => {
       checkTimes(asked, this.#world);
       const observe = history.arrived(asked, user);
       const answer = (reply: ClientReply): void => {
         observe(reply);
-        send(encodeClientReply(canary.reply?.(reply) ?? reply));
+        take(reply);
       };
-      if (!this.#allows(user, asked)) return answer(denial(name, asked.id));
+      if (!this.#allows(user, asked)) {
+        answer(denial(name, asked.id));
+        return () => {};
+      }
       const request = withPrivateWriter(user, canary.request?.(asked, this.#world) ?? asked);
       let cancel = (): void => {};
       cancel = servers.ask(name, request, user, (reply) => {
@@ -78,11 +90,17 @@ export class Edge {
         answer(isWrite(asked) || this.#allows(user, asked) ? reply : denial(name, asked.id));
       });
       if (!isWrite(asked)) watches.add(cancel);
+      return cancel;
+    };
+    const submit = (body: Uint8Array): void => {
+      const asked = decodeClientRequest(body);
+      if (asked.type === "changes" && asked.window !== undefined) streams.open(asked, ask);
+      else ask(asked, (reply) => send(encode(reply)));
     };
     return {
       hello: canary.hello?.(hello) ?? hello,
       receive: (body) => {
-        if (servers.identity(name)?.run !== identity.run) return;
+        if (servers.identity(name)?.run !== identity.run || streams.takeCredit(body)) return;
         const piece = decodePiece("piece", body);
         const taken = piece === undefined ? body : uploads.take(user, piece, servers.nowMs);
         if (piece !== undefined) history.count("piece");
@@ -90,6 +108,7 @@ export class Edge {
         else send(encodePiece({ type: "pieceReply", id: piece?.id ?? 0, offset: taken }));
       },
       close: () => {
+        streams.close();
         for (const cancel of watches) cancel();
       },
     };

@@ -30,6 +30,7 @@ export class World {
   readonly history: History = new History();
   /** Whether messages between servers are late or lost. */
   isRough = false;
+  readonly hasStreams: boolean;
   /** Called after each event. */
   look: () => void = () => {};
   /** A bug that a promise of the device has reported. */
@@ -41,7 +42,9 @@ export class World {
     readonly random: Random,
     readonly servers: Servers,
     readonly canary: Hooks,
-  ) {}
+  ) {
+    this.hasStreams = random.chance(0.8);
+  }
 
   get nowMs(): number {
     return this.servers.nowMs;

@@ -4,7 +4,7 @@
  *
  * @see SPEC.md R-21
  */
-import { decodeFrom } from "../schema/decode-from.js";
+import { decodeFrom, hasCode } from "../schema/decode-from.js";
 import { NAME_BYTES_MAX, PEER_FRAME_BYTES_MAX, REQUEST_SCAN } from "../base/limits.js";
 import { packFrame } from "../msgpack/msgpack.js";
 import { binary, optional, text } from "../schema/kind.js";
@@ -57,7 +57,5 @@ export function decodePiece<Type extends keyof typeof CODES>(
   type: Type,
   body: Uint8Array,
 ): Extract<Piece | PieceReply, { type: Type }> | undefined {
-  // The first byte is the header of a short array.
-  const isMeant = (body[0] ?? 0) >> 4 === 0x9 && body[1] === CODES[type];
-  return isMeant ? (decodeFrom(PIECES, body, REQUEST_SCAN) as never) : undefined;
+  return hasCode(body, CODES[type]) ? (decodeFrom(PIECES, body, REQUEST_SCAN) as never) : undefined;
 }

@@ -24,7 +24,10 @@ export const CAPABILITIES = ["denials", "details", "full", "parts", "receipts", 
 /** Only servers list it: pieces, and devices with more than 16 prefixes (SPEC.md R-21). */
 export const DEVICES = "devices";
 
-export type Capability = (typeof CAPABILITIES)[number] | typeof DEVICES;
+/** Only servers list it: a request for changes with a `window` (SPEC.md R-24). */
+export const STREAMS = "streams";
+
+export type Capability = (typeof CAPABILITIES)[number] | typeof DEVICES | typeof STREAMS;
 
 /** Whether the other side understands a feature. @param listed may have names of later releases */
 export function supports(listed: readonly string[] | undefined, capability: Capability): boolean {

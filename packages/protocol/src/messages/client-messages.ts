@@ -204,6 +204,12 @@ export interface ChangesRequest {
   readonly wantsDigest?: boolean | undefined;
   /** Whether the reply has all receipts of the device, changed or not. */
   readonly wantsReceipts?: boolean | undefined;
+  /**
+   * Asks for a stream of replies, each of which continues the one before (SPEC.md R-24). The server
+   * pauses while the device has not taken this many bytes. Only for servers with the capability
+   * `streams`.
+   */
+  readonly window?: number | undefined;
 }
 
 /** A writer that follows several prefixes, and its own receipts, at one clock. */

@@ -30,3 +30,9 @@ export function decodeFrom<M extends object>(
   const shape = body.length < SHAPED_BYTES_MIN ? undefined : set.shape;
   return set.decode(unpackScanned(body, scanMessage(body, limits, shape)));
 }
+
+/** Whether the body of a frame has the message with this code. */
+export function hasCode(body: Uint8Array, code: number): boolean {
+  // The first byte is the header of a short array.
+  return (body[0] ?? 0) >> 4 === 0x9 && body[1] === code;
+}

@@ -45,11 +45,15 @@ export const receipt: Kind<Receipt> = record<Receipt>("receipt", {
 });
 
 /** The optional fields of a device's request for changes. */
-export const ofDevices: Record<"bytesMax" | "known" | "wantsDigest" | "wantsReceipts", object> = {
+export const ofDevices: Record<
+  "bytesMax" | "known" | "wantsDigest" | "wantsReceipts" | "window",
+  object
+> = {
   bytesMax: count,
   known: packed(versionVector),
   wantsDigest: boolean,
   wantsReceipts: boolean,
+  window: integer(1),
 };
 
 /** The optional fields of its reply. */

@@ -11,6 +11,7 @@ import { REPLIES_AND_DENIALS } from "../../src/schema/replies.js";
 import { CREDENTIALS, PROOFS } from "../../src/schema/credentials.js";
 import { GREETINGS } from "../../src/schema/hello.js";
 import { PIECES } from "../../src/devices/pieces.js";
+import { STREAM_MESSAGES } from "../../src/devices/stream-messages.js";
 import { PEER_FRAMES } from "../../src/schema/peer.js";
 import { WORKER_REPLIES, WORKER_REQUESTS } from "../../src/codec/worker-messages.js";
 
@@ -42,6 +43,7 @@ export function messagesDocument(): string {
     ["Client requests", CLIENT_REQUESTS as unknown as MessageSet<never>],
     ["Client replies", REPLIES_AND_DENIALS as unknown as MessageSet<never>],
     ["Pieces of a long request", PIECES as unknown as MessageSet<never>],
+    ["Streams of changes", STREAM_MESSAGES as unknown as MessageSet<never>],
     ["Messages between servers", PEER_FRAMES as unknown as MessageSet<never>],
     ["Entries of a site's log", LOG_ENTRIES as unknown as MessageSet<never>],
     ["Requests between the workers of a site", WORKER_REQUESTS as unknown as MessageSet<never>],

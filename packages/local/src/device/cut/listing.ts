@@ -31,7 +31,12 @@ export class Listing {
     readonly known?: VersionVector,
   ) {}
 
-  get fields(): Pick<ChangesRequest, "since" | "known" | "wantsDigest"> {
+  /** Whether the following pages are asked for in the same way as the next one. */
+  get goesOn(): boolean {
+    return this.#closer === undefined;
+  }
+
+  get fields(): Pick<ChangesRequest, "known" | "wantsDigest"> & { since: VersionVector } {
     const { since } = this;
     if (this.compares && this.#closer === undefined) return { since, wantsDigest: true };
     return { since, known: this.#closer?.hasStubs ? this.known : undefined };

@@ -21,9 +21,12 @@ import { Overlay } from "./overlay.js";
 
 const PAGE_KEYS = 5_000;
 
-export type PullRequest =
-  | Omit<ChangesRequest, "id" | "timeoutMs">
-  | Omit<ReadRequest, "id" | "timeoutMs">;
+export interface PageRequest extends Omit<ChangesRequest, "id" | "timeoutMs"> {
+  readonly since: VersionVector;
+  readonly session: VersionVector;
+}
+
+export type PullRequest = PageRequest | Omit<ReadRequest, "id" | "timeoutMs">;
 
 export class Pull {
   readonly overlay: Overlay;
@@ -48,6 +51,8 @@ export class Pull {
   isExact = true;
   /** Whether the receipt of the last push is missing, although the servers have its dot. */
   lacksWitness = false;
+  /** The clock of the last reply that had all receipts. */
+  receiptsAt: VersionVector | undefined;
   /** Whether it compares everything, because the versions were stored without checksums. */
   readonly isCheck: boolean;
   readonly #from: Meta;
@@ -88,6 +93,11 @@ export class Pull {
 
   get isComplete(): boolean {
     return this.#isLevel && this.#listing === undefined && !this.overlay.hasHoles;
+  }
+
+  /** Whether the request after the next page probably differs from it only in `since`. */
+  get goesOn(): boolean {
+    return !this.#isLevel || this.#listing?.goesOn !== false;
   }
 
   /** Whether another step has changed what this pull builds on. */
@@ -146,6 +156,12 @@ export class Pull {
     const session = this.#session;
     const missing = wantsReceipts ? undefined : this.overlay.slice(bytesMax);
     if (missing !== undefined) return { type: "read", ...missing, consistency: "one", session };
+    return this.page(bytesMax, wantsReceipts);
+  }
+
+  /** The request for the next page, even if values are missing. */
+  page(bytesMax: number, wantsReceipts: boolean): PageRequest {
+    const session = this.#session;
     const listing = this.#isLevel ? this.#listing : undefined;
     const [prefix = "", ...prefixes] = listing?.prefixes ?? this.#followed;
     const device = { writer: this.#from.writer, prefixes };

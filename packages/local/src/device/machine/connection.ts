@@ -1,6 +1,6 @@
 /** The requests in flight on one open connection. They time out on silence. @see SPEC.md D-15 */
 import type { ClientReply, ServerHello } from "@vclock/protocol";
-import { DEVICES, type PieceReply, supports } from "@vclock/protocol/internal";
+import { DEVICES, type PieceReply, STREAMS, supports } from "@vclock/protocol/internal";
 import { failureOfReply } from "../failure.js";
 import { ANONYMOUS, subjectOf } from "../owner.js";
 import type { Owner } from "../meta.js";
@@ -11,9 +11,11 @@ import type { MessageSizer } from "./message-sizer.js";
 
 export type Reply = ClientReply | PieceReply;
 
-/** `disconnected`: the connection has ended, so the request can be made again at once. */
+/**
+ * `disconnected`: the connection or the stream has ended, so the request can be made again at once.
+ */
 export type Answer<R extends Reply> =
-  | { readonly type: "reply"; readonly reply: R; readonly tookMs: number }
+  | { readonly type: "reply"; readonly reply: R; readonly tookMs: number; readonly bytes: number }
   /** `isNoMember`: a space has no key for the user, not even a removal. */
   | { readonly type: "error"; readonly failure: Failure; readonly isNoMember: boolean }
   | { readonly type: "disconnected" };
@@ -25,17 +27,20 @@ export interface Asked<R extends Reply = Reply> {
   readonly waitMs?: number | undefined;
   /** Is given the size and duration of this request, to size later messages. */
   readonly sizer?: MessageSizer | undefined;
+  /** Set if replies come until the server ends the stream. It owes none while it lacks credit. */
+  readonly stream?: { owedAtMs(): number } | undefined;
   done(answer: Answer<R>): void;
 }
 
 interface Owed extends Asked {
-  readonly atMs: number;
+  atMs: number;
   readonly bytes: number;
 }
 
 export class Connection {
   /** Whether the server has digests, pieces and many prefixes. */
   readonly hasDevices: boolean;
+  readonly hasStreams: boolean;
   readonly user: Owner;
   readonly isSignedIn: boolean;
   /** Into how many parts the servers divide the keys; 1 in a cluster. */
@@ -55,6 +60,7 @@ export class Connection {
     this.#core = core;
     this.#heardAtMs = core.nowMs;
     this.hasDevices = supports(hello.capabilities, DEVICES);
+    this.hasStreams = supports(hello.capabilities, STREAMS);
     this.user = { subject: subjectOf(token), user: hello.user };
     this.isSignedIn = hello.user === undefined ? token !== undefined : hello.user !== ANONYMOUS;
     this.parts = hello.parts?.count ?? 1;
@@ -62,7 +68,9 @@ export class Connection {
 
   /** Since when a reply is owed, and nothing has arrived; infinite if none is owed. */
   get silentSinceMs(): number {
-    const owed = [...this.#asked.values()].flat().map(({ atMs, waitMs = 0 }) => atMs + waitMs);
+    const owed = [...this.#asked.values()]
+      .flat()
+      .map(({ atMs, waitMs = 0, stream }) => stream?.owedAtMs() ?? atMs + waitMs);
     return Math.max(this.#heardAtMs, Math.min(...owed));
   }
 
@@ -87,16 +95,27 @@ export class Connection {
     const failure = reply.type === "errorReply" ? failureOfReply(reply) : undefined;
     if (failure?.code === "VC_STOPPED") return failure;
     const [asked, ...later] = this.#asked.get(reply.id) ?? [];
-    if (asked === undefined || !(failure ?? asked.replies.includes(reply.type))) return broken;
+    if (asked === undefined) return broken;
+    if (reply.type === "streamEnd") {
+      this.#asked.delete(reply.id);
+      asked.done({ type: "disconnected" });
+      return undefined;
+    }
+    if (!(failure ?? asked.replies.includes(reply.type))) return broken;
     if (later.length > 0) this.#asked.set(reply.id, later);
-    else this.#asked.delete(reply.id);
+    else if (failure !== undefined || asked.stream === undefined) this.#asked.delete(reply.id);
     const tookMs = this.#core.nowMs - asked.atMs;
+    // The next reply of a stream has the link from now on.
+    asked.atMs = this.#core.nowMs;
+    const bytes = body.length;
     if (failure === undefined) {
       this.isUseful = true;
-      asked.sizer?.carried(Math.max(asked.bytes, body.length), tookMs);
+      asked.sizer?.carried(Math.max(asked.bytes, bytes), tookMs);
     }
     const isNoMember = reply.type === "errorReply" && reply.detail === "not-a-member";
-    asked.done(failure ? { type: "error", failure, isNoMember } : { type: "reply", reply, tookMs });
+    asked.done(
+      failure ? { type: "error", failure, isNoMember } : { type: "reply", reply, tookMs, bytes },
+    );
     return undefined;
   }
 

@@ -204,15 +204,16 @@ export class Connector {
     this.#fail(isRefused ? (dialled?.failure ?? failure) : failure, stays);
   }
 
-  /** Sends a request. The connector must be ready. */
+  /** Sends a request. The connector must be ready. @returns its id */
   ask<R extends Reply>(
     request: Request,
     asked: Asked<R>,
     timeoutMs: number = this.#core.config.timeoutMs,
-  ): void {
+  ): number {
     const id = this.#core.nextId();
     const whole = { ...request, id, timeoutMs: timeoutMs + (asked.waitMs ?? 0) } as TimedRequest;
     this.send(id, encodeRequest(whole), asked);
+    return id;
   }
 
   send<R extends Reply>(id: number, frame: Uint8Array, asked: Asked<R>): void {

@@ -8,7 +8,13 @@ import {
   type ReadRequest,
   TIMEOUT_MS_MAX,
 } from "@vclock/protocol";
-import { decodePiece, type PieceReply, type WriteRequest } from "@vclock/protocol/internal";
+import {
+  decodePiece,
+  decodeStreamMessage,
+  type PieceReply,
+  type StreamEnd,
+  type WriteRequest,
+} from "@vclock/protocol/internal";
 
 export type TimedRequest = ReadRequest | WriteRequest | ChangesRequest;
 
@@ -22,9 +28,13 @@ export function encodeRequest(request: TimedRequest): Uint8Array {
 }
 
 /** @returns `undefined` if the frame is not a reply */
-export function decodeReply(body: Uint8Array): ClientReply | PieceReply | undefined {
+export function decodeReply(body: Uint8Array): ClientReply | PieceReply | StreamEnd | undefined {
   try {
-    return decodePiece("pieceReply", body) ?? decodeClientReply(body);
+    return (
+      decodePiece("pieceReply", body) ??
+      decodeStreamMessage("streamEnd", body) ??
+      decodeClientReply(body)
+    );
   } catch (error) {
     if (error instanceof ProtocolError) return undefined;
     throw error;

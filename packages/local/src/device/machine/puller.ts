@@ -19,6 +19,7 @@ import { Backoff, type Core } from "./core.js";
 import type { Now, Progress } from "./io.js";
 import type { Connector } from "./connector.js";
 import { MessageSizer } from "./message-sizer.js";
+import { Stream } from "./stream.js";
 import { isLive, isOtherCluster, type Survey, survey } from "./survey.js";
 import { Timekeeper } from "./timekeeper.js";
 
@@ -74,8 +75,9 @@ export class Puller {
   readonly #sizer = new MessageSizer(PAGE_BYTES_MAX);
   #pull: Pull | undefined;
   #isBusy = false;
-  /** The request that waits for a change. */
-  #watch: Sent | undefined;
+  /** The stream that waits for changes, and the one with the pages of the pull. */
+  #watch: Stream | undefined;
+  #pages: Stream | undefined;
   /** The connection on which the device has got all its receipts, and on which it has tried to. */
   #greeted: Connection | undefined;
   #tried: Connection | undefined;
@@ -170,18 +172,23 @@ export class Puller {
     this.#pull?.narrow(prefixes);
     if (this.#pull?.isStale(meta) || this.#pull?.prefixes.length === 0) this.discard();
     if (prefixes.length === 0) {
+      this.#watch?.end();
+      this.#pages?.end();
       this.#onlineAt = this.#connector.faults;
       this.#doubt = this.error = undefined;
       this.#tried = connection;
       return;
     }
     if (!this.#backoff.isOver) return;
+    if (this.#greeted === connection && this.#pull?.receiptsAt?.dominates(this.#wanted))
+      this.answered = this.#ticket;
     const greets = this.#greeted !== connection || this.answered < this.#ticket;
     const isCopied = (prefix: string): boolean => meta.copied.includes(prefix);
-    const isCurrent = prefixes.every(isCopied) && meta.clock.dominates(meta.confirmed);
-    if (this.#pull === undefined && isCurrent && !greets && this.#doubt === undefined) {
-      if (this.#watch?.pull.prefixes.join() !== prefixes.join()) this.#wait(connection, prefixes);
-      return;
+    const isFollowing = prefixes.every(isCopied) && !greets && this.#doubt === undefined;
+    if (this.#pull === undefined && isFollowing) {
+      this.#takeWatched(connection, prefixes);
+      if (this.#pull !== undefined) return this.advance();
+      if (meta.clock.dominates(meta.confirmed)) return this.#keepWatch(connection, prefixes);
     }
     // Pull the copied prefixes first: pushes wait for the comparison at a new server, and a new
     // prefix must not delay it.
@@ -195,7 +202,7 @@ export class Puller {
       );
     if (greets) pull.require(this.#wanted);
     if (pull.isComplete) this.#install(pull, connection);
-    else this.#ask(this.#sent(pull, connection, pull.request(this.#sizer.bytes, greets)));
+    else this.#ask(pull, connection, greets);
   }
 
   /** After a jump of its clock, or a suspend, the device asks the servers for the time. */
@@ -210,51 +217,77 @@ export class Puller {
     return new Pull(this.#core, prefixes);
   }
 
-  #sent(pull: Pull, connection: Connection, request: PullRequest): Sent {
-    const { now, meta } = this.#core;
-    return { pull, request, connection, now, ticket: this.#ticket, witness: meta.witness };
+  #sent(pull: Pull, connection: Connection, request: PullRequest, now = this.#core.now): Sent {
+    const { witness } = this.#core.meta;
+    return { pull, request, connection, now, ticket: this.#ticket, witness };
   }
 
-  #ask(sent: Sent): void {
-    const { request } = sent;
-    const { timeoutMs } = this.#core.config;
-    const isNew = this.#greeted !== sent.connection;
-    const done = (answer: Answer<ChangesReply | ReadReply>): void => {
-      this.#isBusy = false;
-      this.#take(sent, answer);
-    };
-    const replies = [request.type === "read" ? "readReply" : "changesReply"] as const;
-    this.#connector.ask(
-      request,
-      { replies, sizer: this.#sizer, done },
-      isNew ? Math.min(timeoutMs, CATCH_UP_MS) : timeoutMs,
-    );
+  /** Gets the next page, or slice. Pages that are on their way come first. */
+  #ask(pull: Pull, connection: Connection, greets: boolean): void {
+    const connector = this.#connector;
+    const sizer = this.#sizer;
+    const page = pull.page(sizer.bytes, greets);
+    const open = this.#pages;
+    if (open?.connection === connection && open.answers(page))
+      return this.#takePage(open, this.#sent(pull, connection, page, open.opened));
+    open?.end();
+    const { config } = this.#core;
+    const isNew = this.#greeted !== connection;
+    const timeoutMs = isNew ? Math.min(config.timeoutMs, CATCH_UP_MS) : config.timeoutMs;
+    const request = pull.request(sizer.bytes, greets);
+    const sent = this.#sent(pull, connection, request);
+    if (request.type === "read") {
+      const done = (answer: Answer<ReadReply>): void => this.#answered(sent, answer);
+      connector.ask(request, { replies: ["readReply"], sizer, done }, timeoutMs);
+      return;
+    }
+    const options = { connector, connection, sizer, timeoutMs, goesOn: pull.goesOn };
+    this.#pages = new Stream(this.#core, request, options);
+    this.#takePage(this.#pages, sent);
+  }
+
+  #takePage(pages: Stream, sent: Sent): void {
+    pages.take((answer) => this.#answered(sent, answer));
+    // The page had arrived already.
+    if (!this.#isBusy) this.advance();
+  }
+
+  #answered(sent: Sent, answer: Answer<ChangesReply | ReadReply>): void {
+    this.#isBusy = false;
+    this.#take(sent, answer);
   }
 
   /**
-   * Long-polls for a change, alongside other pulls. The reply counts only if no pull has begun
-   * since.
+   * Begins a pull with the replies of the watch, which runs alongside other pulls. It skips those
+   * that such a pull has overtaken.
    */
-  #wait(connection: Connection, prefixes: readonly string[]): void {
+  #takeWatched(connection: Connection, prefixes: readonly string[]): void {
+    const watch = this.#watch;
+    if (watch?.connection !== connection || !watch.hasAnswer) return;
     const pull = this.#begin(prefixes);
-    const request = { ...pull.request(this.#sizer.bytes, false), waitMs: WAIT_MS };
-    const sent = (this.#watch = this.#sent(pull, connection, request));
-    this.#connector.ask<ChangesReply>(request, {
-      replies: ["changesReply"],
-      waitMs: WAIT_MS,
-      done: (answer) => {
-        if (this.#watch === sent) this.#watch = undefined;
-        if (
-          answer.type === "disconnected" ||
-          this.#isBusy ||
-          this.#pull ||
-          pull.isStale(this.#core.meta)
-        )
-          return;
+    const request = pull.page(0, false);
+    const sent = this.#sent(pull, connection, request, watch.opened);
+    const isOpen = (): boolean => this.#pull === undefined || pull.isComplete;
+    while (watch.hasAnswer && isOpen() && watch.covers({ ...request, since: pull.since }))
+      watch.take((answer) => {
+        if (answer.type === "disconnected") return;
+        if (answer.type === "reply" && !answer.reply.next.dominates(pull.since)) return;
         this.#pull = pull;
         this.#take(sent, answer);
-        if (this.#connector.maySignIn) this.#connector.askToken();
-      },
+      });
+    if (this.#pull !== undefined && this.#connector.maySignIn) this.#connector.askToken();
+  }
+
+  /** Opens a watch, unless there is one that continues the cut. */
+  #keepWatch(connection: Connection, prefixes: readonly string[]): void {
+    const sizer = this.#sizer;
+    const request = { ...this.#begin(prefixes).page(sizer.bytes, false), waitMs: WAIT_MS };
+    if (this.#watch?.connection === connection && this.#watch.covers(request)) return;
+    this.#watch?.end();
+    this.#watch = new Stream(this.#core, request, {
+      connector: this.#connector,
+      connection,
+      sizer,
     });
   }
 
@@ -285,6 +318,7 @@ export class Puller {
     if (request.type === "changes" && reply.type === "changesReply" && request.wantsReceipts) {
       if (this.#tried === connection) this.#greeted = connection;
       this.answered = sent.ticket;
+      pull.receiptsAt = reply.clock;
       pull.lacksWitness ||= this.#lacksWitness(sent, prefixesOf(request), reply);
     }
     if (pull.isComplete && pull.overlay.rows.size > LONG_INSTALL_KEYS) this.#backoff.pause(1);
@@ -361,6 +395,7 @@ export class Puller {
     this.#wanted = clock;
     this.#isFinal = isLost || isOfAll || isOther;
     this.#greeted = undefined;
+    this.#watch?.end();
     pull.move(clock, meta, (node) => isLive(result, node));
     this.#backoff.reset();
   }
@@ -403,6 +438,7 @@ export class Puller {
       reading: this.#timekeeper.reading,
     };
     const { faults } = this.#connector;
+    this.#pages?.end();
     const { answered } = this;
     this.#core.store(
       (draft) => install(draft, pull, options),

@@ -1,6 +1,6 @@
 /** The edge of spaces, with pieces. Bob tries to read each chunk as soon as a server has it. */
 import { type ClientRequest, decodeClientRequest, encodeClientReply } from "@vclock/protocol";
-import { decodePiece, encodePiece, Uploads } from "@vclock/protocol/internal";
+import { decodePiece, decodeStreamMessage, encodePiece, Uploads } from "@vclock/protocol/internal";
 import type { Accepted } from "../edge.js";
 import { BOB, SpaceEdge, type SpaceHooks } from "../spaces/edge.js";
 import { Client } from "../spaces/people.js";
@@ -43,7 +43,11 @@ export class FileEdge extends SpaceEdge {
     const receive = (body: Uint8Array): void => {
       if (servers.identity(name)?.run !== run) return;
       const piece = decodePiece("piece", body);
-      if (piece === undefined) return submit(decodeClientRequest(body));
+      if (decodeStreamMessage("credit", body)) return accepted.receive(body);
+      if (piece === undefined) {
+        const request = decodeClientRequest(body);
+        return request.type === "changes" ? accepted.receive(body) : submit(request);
+      }
       history.count(piece.bytes.length === 0 ? "resumed piece" : "piece");
       const taken = uploads.take(user, piece, servers.nowMs);
       if (taken instanceof Uint8Array) submit(decodeClientRequest(taken));

@@ -2,15 +2,15 @@
  * The admission step of a server, for users who have nothing but spaces. It runs the real check.
  */
 import {
+  type ChangesRequest,
   type ClientReply,
   type ClientRequest,
   decodeClientRequest,
   encodeClientReply,
 } from "@vclock/protocol";
 import {
-  CAPABILITIES,
+  type Applicant,
   checkSpaces,
-  DEVICES,
   endsAccess,
   isWrite,
   prefixesOf,
@@ -18,10 +18,13 @@ import {
   spaceKeyOf,
   type SpaceRequest,
   type SpaceStep,
+  type SpaceSteps,
+  StreamCheck,
   type WriteRequest,
 } from "@vclock/protocol/internal";
 import { Violation } from "@vclock/simulation";
-import { type Accepted, withPrivateWriter } from "../edge.js";
+import { type Accepted, capabilitiesOf, withPrivateWriter } from "../edge.js";
+import { type Ask, Streams } from "../streams.js";
 import type { World } from "../world.js";
 
 /**
@@ -72,11 +75,30 @@ export class SpaceEdge {
     if (identity === undefined) return undefined;
     const user = JSON.parse(atob(token.split(".")[1] as string)).sub as string;
     const own = { type: "hello", version: 1, cluster: "", role: "server", ...identity } as const;
+    const streams = new Streams(this.#world, send, encodeClientReply);
     return {
-      hello: { ...own, user, capabilities: [...CAPABILITIES, DEVICES] },
-      receive: (body) =>
-        this.ask(name, user, decodeClientRequest(body), (reply) => send(encodeClientReply(reply))),
-      close: () => {},
+      hello: { ...own, user, capabilities: capabilitiesOf(this.#world) },
+      receive: (body) => {
+        if (streams.takeCredit(body)) return;
+        const request = decodeClientRequest(body);
+        if (request.type === "changes" && request.window !== undefined)
+          streams.open(request, this.#streamOf(name, user));
+        else this.ask(name, user, request, (reply) => send(encodeClientReply(reply)));
+      },
+      close: () => streams.close(),
+    };
+  }
+
+  /** The requests of one stream share a check. */
+  #streamOf(server: string, user: string): Ask {
+    let check: StreamCheck | undefined;
+    const stepsOf = (asked: ClientRequest, applicant: Applicant): SpaceSteps => {
+      check ??= new StreamCheck(asked as ChangesRequest, applicant);
+      return check.steps(asked as ChangesRequest);
+    };
+    return (request, take) => {
+      this.ask(server, user, request, take, stepsOf);
+      return () => {};
     };
   }
 
@@ -86,6 +108,8 @@ export class SpaceEdge {
     user: string,
     given: ClientRequest,
     take: (reply: ClientReply) => void,
+    stepsOf = (asked: ClientRequest, applicant: Applicant): SpaceSteps =>
+      checkSpaces(asked as SpaceRequest, applicant),
   ): void {
     const { servers, random, history } = this.#world;
     const asked = withPrivateWriter(user, this.#hooks.asked?.(given) ?? given);
@@ -102,7 +126,7 @@ export class SpaceEdge {
       mayWrite: () => true,
       isBanned: () => false,
     };
-    const steps = checkSpaces(asked as SpaceRequest, applicant);
+    const steps = stepsOf(asked, applicant);
     const checking = { asked, replies: [] as ClientReply[] };
     const run = servers.identity(server)?.run;
     const answered = (reply: ClientReply): void => {

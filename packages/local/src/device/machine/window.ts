@@ -1,0 +1,34 @@
+/**
+ * How many bytes of a stream may be on their way: what the link has lately carried in a second. So
+ * the link stays full, and the reply to a push does not wait long behind them.
+ *
+ * @see SPEC.md D-15
+ */
+
+const SPAN_MS = 1_000;
+/** A link may carry its first bytes faster than the rest, so a shorter time counts as this. */
+const SPAN_MS_MIN = 125;
+const BYTES_MIN = 8 * 1024;
+const BYTES_MAX = 1024 * 1024;
+
+export class Window {
+  #sinceMs: number;
+  #carried = 0;
+
+  constructor(
+    public bytes: number,
+    nowMs: number,
+  ) {
+    this.#sinceMs = nowMs;
+  }
+
+  carried(bytes: number, nowMs: number): void {
+    this.#carried += bytes;
+    const tookMs = Math.max(nowMs - this.#sinceMs, SPAN_MS_MIN);
+    const inSpan = Math.ceil((this.#carried * SPAN_MS) / tookMs);
+    this.bytes = Math.min(Math.max(inSpan, BYTES_MIN), BYTES_MAX);
+    if (tookMs <= SPAN_MS) return;
+    this.#sinceMs = nowMs - SPAN_MS;
+    this.#carried = inSpan;
+  }
+}

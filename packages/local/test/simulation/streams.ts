@@ -1,0 +1,73 @@
+/** The streams of changes on one connection. They run the real `ChangeStream` and `StreamCheck`. */
+import type { ChangesRequest, ClientReply } from "@vclock/protocol";
+import { ChangeStream, decodeStreamMessage, encodeStreamMessage } from "@vclock/protocol/internal";
+import type { World } from "./world.js";
+
+/** Gets the reply to a plain request. @returns cancels it */
+export type Ask = (request: ChangesRequest, take: (reply: ClientReply) => void) => () => void;
+
+interface Running {
+  readonly position: ChangeStream;
+  readonly ask: Ask;
+  /** Set while a request is at the replica. */
+  cancel: (() => void) | undefined;
+}
+
+export class Streams {
+  readonly #world: World;
+  readonly #send: (frame: Uint8Array) => void;
+  readonly #encode: (reply: ClientReply) => Uint8Array;
+  readonly #running = new Map<number, Running>();
+
+  constructor(
+    world: World,
+    send: (frame: Uint8Array) => void,
+    encode: (reply: ClientReply) => Uint8Array,
+  ) {
+    this.#world = world;
+    this.#send = send;
+    this.#encode = encode;
+  }
+
+  open(request: ChangesRequest, ask: Ask): void {
+    const position = new ChangeStream(request, this.#world.nowMs);
+    const running = { position, ask, cancel: undefined };
+    this.#running.set(request.id, running);
+    this.#ask(request.id, running);
+  }
+
+  /** @returns whether the frame has a credit */
+  takeCredit(body: Uint8Array): boolean {
+    const credit = decodeStreamMessage("credit", body);
+    const running = credit && this.#running.get(credit.id);
+    if (credit === undefined || running === undefined) return credit !== undefined;
+    if (!running.position.credit(credit)) this.#end(credit.id);
+    else if (!running.cancel && running.position.hasCredit) this.#ask(credit.id, running);
+    return true;
+  }
+
+  close(): void {
+    for (const { cancel } of this.#running.values()) cancel?.();
+    this.#running.clear();
+  }
+
+  #ask(id: number, running: Running): void {
+    const { position } = running;
+    running.cancel = running.ask(position.request(this.#world.nowMs), (reply) => {
+      if (this.#running.get(id) !== running) return;
+      const frame = this.#encode(reply);
+      running.cancel = undefined;
+      this.#send(frame);
+      if (reply.type !== "changesReply") return void this.#running.delete(id);
+      if (!position.sent(reply, frame.length, this.#world.nowMs)) return this.#end(id);
+      this.#world.history.count(position.isWatch ? "streamed change" : "streamed page");
+      if (position.hasCredit) this.#ask(id, running);
+    });
+  }
+
+  #end(id: number): void {
+    this.#running.get(id)?.cancel?.();
+    this.#running.delete(id);
+    this.#send(encodeStreamMessage({ type: "streamEnd", id }));
+  }
+}

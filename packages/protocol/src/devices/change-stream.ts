@@ -1,0 +1,74 @@
+/**
+ * A server's side of a stream of changes: its position and its credit. It is a pure state machine,
+ * which says what to ask the replica next, and when.
+ *
+ * A _listing_ does not wait, and goes on until a reply is complete. A _watch_ waits, and goes on
+ * while its replies are complete, until its time is up.
+ *
+ * @see SPEC.md R-24
+ */
+import { isComplete } from "../messages/change-cursor.js";
+import type { ChangesReply, ChangesRequest } from "../messages/client-messages.js";
+import { type Credit, UNTAKEN_MAX } from "./stream-messages.js";
+
+export class ChangeStream {
+  readonly isWatch: boolean;
+  readonly #first: ChangesRequest;
+  readonly #untilMs: number;
+  #last: Pick<ChangesRequest, "since" | "session" | "wantsReceipts">;
+  #window: number;
+  #bytesMax: number | undefined;
+  /** The sizes of the replies that the device has not taken, and their sum. */
+  readonly #untaken: number[] = [];
+  #untakenBytes = 0;
+  #taken = 0;
+
+  constructor(request: ChangesRequest, nowMs: number) {
+    this.isWatch = request.waitMs > 0;
+    this.#first = request;
+    this.#last = request;
+    this.#untilMs = nowMs + request.waitMs;
+    this.#window = request.window ?? 0;
+    this.#bytesMax = request.bytesMax;
+  }
+
+  /** Whether the server may send another reply now. */
+  get hasCredit(): boolean {
+    return this.#untakenBytes < this.#window && this.#untaken.length < UNTAKEN_MAX;
+  }
+
+  /** The plain request whose reply comes next. */
+  request(nowMs: number): ChangesRequest {
+    const { since, session, wantsReceipts } = this.#last;
+    const waitMs = Math.max(0, Math.ceil(this.#untilMs - nowMs));
+    const bytesMax = this.#bytesMax;
+    return { ...this.#first, since, session, wantsReceipts, waitMs, bytesMax, window: undefined };
+  }
+
+  /**
+   * Moves past a reply that was sent.
+   *
+   * @param bytes its size on the link
+   * @returns whether the stream goes on
+   */
+  sent(reply: ChangesReply, bytes: number, nowMs: number): boolean {
+    const { changes, receipts = [], next, clock } = reply;
+    const session = this.#last.session?.merge(clock) ?? clock;
+    this.#last = { since: next, session, wantsReceipts: undefined };
+    this.#untaken.push(bytes);
+    this.#untakenBytes += bytes;
+    if (!this.isWatch) return !isComplete(reply);
+    // The reply to a watch is empty only at the end of its wait.
+    return isComplete(reply) && changes.length + receipts.length > 0 && nowMs < this.#untilMs;
+  }
+
+  /** @returns whether the stream goes on */
+  credit({ taken, window, bytesMax }: Credit): boolean {
+    const sizes = this.#untaken.splice(0, Math.max(0, taken - this.#taken));
+    for (const bytes of sizes) this.#untakenBytes -= bytes;
+    this.#taken += sizes.length;
+    this.#window = window;
+    this.#bytesMax = bytesMax;
+    return window > 0;
+  }
+}
