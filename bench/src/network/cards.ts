@@ -26,7 +26,7 @@ export function cardsOf(count: number): Card[] {
     const time = (FIRST_MS + 60_000 * order + random.below(60_000)).toString(36).padStart(9, "0");
     return {
       id: time + some(11, () => random.below(32).toString(32)).join(""),
-      title: some(6, () => random.pick(WORDS)).join(" "),
+      title: some(7, () => random.pick(WORDS)).join(" "),
       column: random.pick(COLUMNS),
       assignee: `user-${random.below(100)}`,
       due: new Date(FIRST_MS + DAY_MS * random.below(365)).toISOString().slice(0, 10),
