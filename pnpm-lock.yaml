@@ -105,6 +105,9 @@ catalogs:
     fast-check:
       specifier: 4.10.2
       version: 4.10.2
+    fflate:
+      specifier: 0.8.3
+      version: 0.8.3
     https-proxy-agent:
       specifier: 9.1.0
       version: 9.1.0
@@ -886,6 +889,9 @@ importers:
       '@vclock/sdk':
         specifier: workspace:^
         version: link:../sdk
+      fflate:
+        specifier: 'catalog:'
+        version: 0.8.3
     devDependencies:
       '@codemirror/view':
         specifier: 'catalog:'

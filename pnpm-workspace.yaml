@@ -40,6 +40,7 @@ catalog:
   dockerfile-utils: 0.16.3
   express-session: 1.19.0
   fast-check: 4.10.2
+  fflate: 0.8.3
   https-proxy-agent: 9.1.0
   jose: 6.3.1
   jsdom: 27.3.0

@@ -160,6 +160,7 @@ export class Server {
       server: name,
       access,
       valueBytesMax: tuning.valueBytesMax,
+      compression: settings.compression,
       site,
       format,
       admission,

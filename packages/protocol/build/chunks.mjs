@@ -5,7 +5,10 @@ export default [
   { name: "msgpack", test: /\b(?:read-any|write-any|marked-texts|places|utf8|limits)\.ts$/ },
   {
     name: "clients",
-    test: /\b(?:requests|replies|hello|credentials|decode-from|json-text|pieces)\.ts$|src.legacy\b/,
+    test: /\b(?:requests|schema.replies|hello|credentials|decode-from|json-text|pieces)\.ts$|src.legacy\b/,
   },
+  { name: "all-replies", test: /\ball-replies\.ts$/ },
+  { name: "spaces", test: /\bspaces.keys\.ts$/ },
+  { name: "compressed", test: /\b(?:columns|compressed)\.ts$/ },
   { name: "servers", test: /\b(?:pulled-frame|log-entry|worker-messages)\.ts$/ },
 ];

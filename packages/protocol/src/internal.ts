@@ -28,6 +28,7 @@ export { hasPart, tagOf } from "./base/part-of.js";
 export {
   DEVICE_PREFIXES_MAX,
   FEW_PREFIXES_MAX,
+  INFLATED_BYTES_MAX,
   JWT_BYTES_MAX,
   WRITER_ID_BYTES_MAX,
 } from "./base/limits.js";
@@ -36,6 +37,7 @@ export { writeAny } from "./msgpack/write-any.js";
 export * from "./devices/abridge.js";
 export * from "./devices/change-stream.js";
 export * from "./devices/stream-messages.js";
+export * from "./devices/compressed.js";
 export * from "./devices/pieces.js";
 export * from "./devices/fingerprint.js";
 export * from "./devices/uploads.js";

@@ -14,7 +14,7 @@ import {
   ProtocolError,
   REPLY_FRAME_BYTES_MAX,
 } from "@vclock/protocol";
-import { isWrite } from "@vclock/protocol/internal";
+import { isCompressed, isWrite } from "@vclock/protocol/internal";
 import type { HistoryOperation } from "@vclock/checker";
 import type { Directions, Filter, MakeFilters } from "@vclock/toolkit/tcp-link";
 import { operationsOf, type Pending, type RecordedRequest } from "./operation.js";
@@ -87,7 +87,8 @@ export class Conversation {
         push: (chunk) => {
           this.#record(this.#fromServer, chunk, (body) => {
             if (this.#server === undefined) this.#serverHello(body);
-            else this.#reply(decodeClientReply(body));
+            // Only changes are compressed, and they are not recorded.
+            else if (!isCompressed(body)) this.#reply(decodeClientReply(body));
           });
           emit.toClient(chunk);
         },

@@ -35,6 +35,7 @@ import type { Log } from "../log/log.js";
 import type { Metrics } from "../telemetry/metrics/metrics.js";
 import type { Admission } from "./admission.js";
 import type { Client } from "./client.js";
+import { Compressor } from "./compressor.js";
 import { failure, tooLarge } from "../errors/failure.js";
 import type { Holder } from "./memory-budget.js";
 import { isOfLaterDevice, withFinalQuota } from "./old-devices.js";
@@ -52,6 +53,7 @@ export interface ClientsParts {
   readonly access: Access;
   readonly limits: Limits;
   readonly valueBytesMax: number;
+  readonly compression: boolean;
   readonly metrics: Metrics;
   readonly log: Log;
   readonly complaints: Complaints;
@@ -103,6 +105,7 @@ export class Clients {
   readonly #frameBytesMax: number;
   readonly #uploads: Uploads;
   readonly #frames = new SharedFrames();
+  readonly #compressor = new Compressor();
 
   constructor(parts: ClientsParts) {
     this.#parts = parts;
@@ -266,13 +269,26 @@ export class Clients {
 
   #submit(connected: Connected, body: Uint8Array): void {
     const { client } = connected;
-    const request = decodeClientRequest(body);
+    const request = this.#decode(body);
     const { id } = request;
     connected.isDevice ||= request.type === "changes" && request.device !== undefined;
     connected.isLaterDevice ||= isOfLaterDevice(request);
     // The replies to two requests with one id could not be told apart.
     if (client.waiting.get(id) !== undefined) throw new Error(`request id ${id} is already in use`);
     this.#parts.admission.submit(client, request, body.length);
+  }
+
+  #decode(body: Uint8Array): ClientRequest {
+    const request = decodeClientRequest(body);
+    if (this.#parts.compression || request.type !== "changes") return request;
+    return { ...request, wantsCompression: undefined };
+  }
+
+  #encode(request: ClientRequest, reply: ClientReply): Uint8Array {
+    const isWanted =
+      reply.type === "changesReply" && request.type === "changes" && request.wantsCompression;
+    const compressed = isWanted ? this.#compressor.encode(request, reply) : undefined;
+    return compressed ?? this.#frames.encode(reply);
   }
 
   #send(connected: Connected, request: ClientRequest, reply: ClientReply): ClientReply {
@@ -285,7 +301,7 @@ export class Clients {
     const understood = connected.isLaterDevice ? reply : withFinalQuota(request, reply);
     let sent = reply;
     try {
-      const frame = this.#frames.encode(replyFor(understood, guest.capabilities));
+      const frame = this.#encode(request, replyFor(understood, guest.capabilities));
       connected.sentBytes = frame.length;
       connection.send(frame);
     } catch (error) {

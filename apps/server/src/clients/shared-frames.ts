@@ -38,7 +38,8 @@ function differOnlyInId(a: ChangesReply, b: ChangesReply): boolean {
   );
 }
 
-function isSame(a: unknown, b: unknown): boolean {
+/** Whether two values, or all items of two arrays, are identical. */
+export function isSame(a: unknown, b: unknown): boolean {
   if (!Array.isArray(a) || !Array.isArray(b)) return a === b;
   return a.length === b.length && a.every((item, at) => item === b[at]);
 }

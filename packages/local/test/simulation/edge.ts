@@ -3,7 +3,6 @@ import {
   type ClientReply,
   type ClientRequest,
   decodeClientRequest,
-  encodeClientReply,
   type ServerHello,
 } from "@vclock/protocol";
 import {
@@ -17,6 +16,7 @@ import {
   Uploads,
 } from "@vclock/protocol/internal";
 import { FORBIDDEN } from "./history.js";
+import { frameOf } from "./reply-frames.js";
 import { Streams } from "./streams.js";
 import { checkTimes } from "./time/check.js";
 import type { World } from "./world.js";
@@ -70,7 +70,7 @@ export class Edge {
     this.#uploads.set(identity.run, uploads);
     const watches = new Set<() => void>();
     const encode = (reply: ClientReply): Uint8Array =>
-      encodeClientReply(canary.reply?.(reply) ?? reply);
+      frameOf(this.#world, canary.reply?.(reply) ?? reply);
     const streams = new Streams(this.#world, send, encode);
     const ask = (asked: ClientRequest, take: (reply: ClientReply) => void): (() => void) => {
       checkTimes(asked, this.#world);

@@ -35,6 +35,8 @@ export class World {
   look: () => void = () => {};
   /** A bug that a promise of the device has reported. */
   crash: unknown;
+  /** Whether the servers compress replies with changes. */
+  readonly compresses: boolean;
   /** The latest first. */
   readonly #queue: Event[] = [];
 
@@ -44,6 +46,7 @@ export class World {
     readonly canary: Hooks,
   ) {
     this.hasStreams = random.chance(0.8);
+    this.compresses = random.chance(0.75);
   }
 
   get nowMs(): number {

@@ -1,4 +1,5 @@
 /** A device whose links and storage the test controls, and measures. */
+import { createHash } from "node:crypto";
 import { FrameDecoder } from "@vclock/protocol";
 import type { Entry } from "@vclock/sdk";
 import { LOOPBACK } from "@vclock/toolkit/ports";
@@ -113,7 +114,12 @@ export async function contentOf(
   return Object.fromEntries(rows) as Record<string, unknown[]>;
 }
 
-/** Writes `count` keys, each with a text of its own. */
+/** A text that hardly compresses. Each character is a byte. */
+export function noiseOf(seed: string, length: number): string {
+  return createHash("shake256", { outputLength: length }).update(seed).digest().toString("ascii");
+}
+
+/** Writes `count` keys, each with a text of its own that hardly compresses. */
 export async function fill(
   store: { update(key: string, value: string): Promise<unknown> },
   prefix: string,
@@ -123,7 +129,7 @@ export async function fill(
   let next = 0;
   const write = async (): Promise<void> => {
     for (let at = next++; at < count; at = next++)
-      await store.update(`${prefix}${at}`, `${at} `.padEnd(bytes, "x"));
+      await store.update(`${prefix}${at}`, `${at} `.padEnd(bytes, noiseOf(`${at}`, bytes)));
   };
   await Promise.all(Array.from({ length: bytes > 100_000 ? 4 : 100 }, write));
 }

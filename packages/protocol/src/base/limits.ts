@@ -15,6 +15,10 @@ export const HELLO_FRAME_BYTES_MAX: number = 16 * KIB;
 /** The longest frame body from a server to a client: all versions of a key, or a page of keys. */
 export const REPLY_FRAME_BYTES_MAX: number = 128 * MIB;
 
+/** The most that all sections of a compressed reply expand to, and the most keys in them. */
+export const INFLATED_BYTES_MAX: number = 4 * MIB;
+export const COMPRESSED_KEYS_MAX = 65_536;
+
 /**
  * The longest frame body between servers. High enough that a large container never stops
  * replication.

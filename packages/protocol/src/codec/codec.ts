@@ -40,7 +40,7 @@ import { decodePulled, encodeFramed } from "../containers/pulled-frame.js";
 import { scanMessage } from "../msgpack/scan.js";
 import { SHORT_PEER_BYTES_MAX } from "../msgpack/short-limits.js";
 import { CLIENT_REQUESTS } from "../schema/requests.js";
-import { REPLIES_AND_DENIALS } from "../schema/replies.js";
+import { REPLIES_AND_DENIALS } from "../schema/all-replies.js";
 import { CREDENTIALS, PROOFS } from "../schema/credentials.js";
 import {
   GREETINGS,

@@ -16,7 +16,7 @@ import { SERVER_SCAN } from "../base/limits.js";
 import { message, messageSet, type MessageSet } from "../schema/message-set.js";
 import { pack } from "../msgpack/msgpack.js";
 import { CLIENT_REQUESTS } from "../schema/requests.js";
-import { CLIENT_REPLIES } from "../schema/replies.js";
+import { CLIENT_REPLIES } from "../schema/all-replies.js";
 import { count } from "../schema/shared.js";
 
 /** A request for a part that the receiver serves. */

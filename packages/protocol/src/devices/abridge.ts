@@ -13,6 +13,8 @@ import { packed } from "../schema/packed.js";
 import { record } from "../schema/record.js";
 import { RESERVED_MARK, RESERVED_TAG, startsWith } from "../values/marked-values.js";
 import type { Value, Version } from "../messages/value.js";
+import { spaceKeyOf } from "../spaces/keys.js";
+import { sharedLength } from "./columns.js";
 import { Fingerprint } from "./fingerprint.js";
 
 const STUB = [...RESERVED_MARK, 3];
@@ -20,6 +22,8 @@ const STUB = [...RESERVED_MARK, 3];
 const STUB_BYTES = 32;
 /** About what a version takes beside its value. */
 const VERSION_BYTES = 48;
+/** The same in columns. */
+const COLUMN_VERSION_BYTES = 14;
 /** The modulus of digests: small enough that the sum of two is a safe integer. */
 const DIGESTS = 2 ** 52;
 
@@ -64,18 +68,32 @@ function leftOut({ known, bytesMax }: ChangesRequest, versions: readonly Version
   );
 }
 
-/** What the versions of a key count towards `bytesMax`. */
+/**
+ * What the versions of a key count towards `bytesMax`: about their size before deflate, which may
+ * gain nothing.
+ *
+ * @param previous the key before it in the page
+ */
 export function bytesSent(
   request: ChangesRequest,
   key: string,
   versions: readonly Version[],
+  previous = "",
 ): number {
   if (request.wantsDigest === true) return 0;
   const isLeftOut = leftOut(request, versions);
+  const shared = request.wantsCompression === true ? sharedInSection(previous, key) : 0;
+  const overhead = shared > 0 ? COLUMN_VERSION_BYTES : VERSION_BYTES;
   return versions.reduce(
-    (sum, { value }, at) => sum + VERSION_BYTES + (isLeftOut[at] ? STUB_BYTES : value.bytes.length),
-    key.length,
+    (sum, { value }, at) => sum + overhead + (isLeftOut[at] ? STUB_BYTES : value.bytes.length),
+    key.length - shared,
   );
+}
+
+/** Keys of different spaces are in different sections, and so share nothing. */
+function sharedInSection(previous: string, key: string): number {
+  const shared = sharedLength(previous, key);
+  return shared <= key.indexOf("}") && spaceKeyOf(key) !== undefined ? 0 : shared;
 }
 
 /** Whether a dot is in the page from `since` to `next`. */

@@ -210,6 +210,8 @@ export interface ChangesRequest {
    * `streams`.
    */
   readonly window?: number | undefined;
+  /** Whether a long reply may be a `compressedReply`. It then has more keys within `bytesMax`. */
+  readonly wantsCompression?: boolean | undefined;
 }
 
 /** A writer that follows several prefixes, and its own receipts, at one clock. */

@@ -6,7 +6,7 @@ import { SERVER_SCAN } from "../base/limits.js";
 import { pack, type Plain } from "./msgpack.js";
 import { scanMessage } from "./scan.js";
 import { CLIENT_REQUESTS } from "../schema/requests.js";
-import { CLIENT_REPLIES } from "../schema/replies.js";
+import { CLIENT_REPLIES } from "../schema/all-replies.js";
 import { PEER_FRAMES } from "../schema/peer.js";
 import { peerMessages, replies, requests, tracedFrames } from "../../test/support/arbitraries.js";
 

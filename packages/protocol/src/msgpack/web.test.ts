@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { plain, replies, requests, unicode } from "../../test/support/arbitraries.js";
 import { RECORD_SCAN } from "../base/limits.js";
-import { CLIENT_REPLIES } from "../schema/replies.js";
+import { CLIENT_REPLIES } from "../schema/all-replies.js";
 import { CLIENT_REQUESTS } from "../schema/requests.js";
 import * as node from "./node.js";
 import { type Plain, RawPlain } from "./plain.js";

@@ -46,7 +46,7 @@ export const receipt: Kind<Receipt> = record<Receipt>("receipt", {
 
 /** The optional fields of a device's request for changes. */
 export const ofDevices: Record<
-  "bytesMax" | "known" | "wantsDigest" | "wantsReceipts" | "window",
+  "bytesMax" | "known" | "wantsDigest" | "wantsReceipts" | "window" | "wantsCompression",
   object
 > = {
   bytesMax: count,
@@ -54,6 +54,7 @@ export const ofDevices: Record<
   wantsDigest: boolean,
   wantsReceipts: boolean,
   window: integer(1),
+  wantsCompression: boolean,
 };
 
 /** The optional fields of its reply. */

@@ -20,7 +20,7 @@ import type {
 } from "../messages/peer-messages.js";
 import { record, type MessageTable } from "./record.js";
 import { CLIENT_REQUESTS } from "./requests.js";
-import { CLIENT_REPLIES } from "./replies.js";
+import { CLIENT_REPLIES } from "./all-replies.js";
 import { count, name, phase, storedValue } from "./shared.js";
 
 const run = text(0, RUN_BYTES_MAX);

@@ -1,31 +1,25 @@
-/** Replies on the wire: see `requests.ts`. */
+/** The replies to reads, writes and requests for changes on the wire: see `requests.ts`. */
 import {
   ERROR_CODES,
   type ChangedKey,
   type ChangesReply,
   type ClientReply,
   type ErrorReply,
-  type KeyEntry,
   type KeyOutcome,
-  type PeerStatus,
   type ReadReply,
-  type ServerStatus,
-  type StatusReply,
-  type TransferStatus,
   type WriteReply,
 } from "../messages/client-messages.js";
-import { boolean, integer, key, list, oneOf, optional, pair, prose, text } from "./kind.js";
-import { causalContext, dot, node, vectorClock, versionVector } from "./kind-causal.js";
+import { boolean, key, list, oneOf, optional, prose } from "./kind.js";
+import { causalContext, dot, versionVector } from "./kind-causal.js";
 import { DENIAL, type Denial } from "./denial.js";
 import { receiptReplies, receiptReplyName } from "./receipt-messages.js";
 import { PROSE_BYTES_MAX } from "../base/limits.js";
-import { entriesOf, MessageSet } from "./message-set.js";
+import { entriesOf, type MessageEntry, MessageSet } from "./message-set.js";
 import { record, type MessageTable } from "./record.js";
 import {
   count,
   detail,
   name,
-  phase,
   receivedValue,
   version,
   type FullSpec,
@@ -33,7 +27,6 @@ import {
   withStamp,
 } from "./shared.js";
 import type { Version } from "../messages/value.js";
-import { EVENT_KINDS, type TracedEvent } from "../messages/traced-event.js";
 import type { forDevices } from "./device-fields.js";
 
 const names = list(name);
@@ -43,55 +36,9 @@ const versions = list(version);
 const maybeVersions = optional(versions);
 const maybeDot = optional(dot);
 
-const keyEntry = record<KeyEntry>("key entry", { key, siblings: count });
-
-const transfer = record<TransferStatus>("transfer", {
-  source: name,
-  keysReceived: count,
-  bytesReceived: count,
-});
-
-const peer = record<PeerStatus>("peer status", {
-  name,
-  node: optional(node),
-  up: boolean,
-  phase: optional(phase),
-  watermark: versionVector,
-  lag: count,
-  lead: count,
-  silentMs: optional(count),
-});
-
-const status = record<ServerStatus>("server status", {
-  name,
-  node,
-  cluster: name,
-  phase,
-  clock: versionVector,
-  keys: count,
-  conflicts: count,
-  rememberedDeletes: count,
-  waitingOperations: count,
-  waitingRequests: count,
-  storeFull: boolean,
-  transfer: optional(transfer),
-  peers: list(peer),
-});
-
-const event = record<TracedEvent>("event", {
-  n: integer(1),
-  clock: vectorClock(),
-  kind: oneOf(EVENT_KINDS),
-  text: prose(PROSE_BYTES_MAX),
-  fields: list(pair(name, prose(PROSE_BYTES_MAX))),
-  atMs: count,
-});
-
 const changedKey = record<ChangedKey>("changed key", { key, versions: list(version) });
 
 type PlainReply =
-  | Exclude<ClientReply, ErrorReply | ReadReply | WriteReply | ChangesReply | StatusReply>
-  | Omit<StatusReply, "site" | "release" | "format">
   | Omit<ChangesReply, "unmerged" | "receipts" | keyof typeof forDevices>
   | Omit<ErrorReply, "reason" | "detail">
   | Omit<ReadReply, "others" | "after">
@@ -137,10 +84,6 @@ const replies: MessageTable<PlainReply> = {
       }),
     },
   },
-  keysReply: {
-    code: 34,
-    fields: { id: count, keys: list(keyEntry), after: optional(key), server: name },
-  },
   errorReply: {
     code: 35,
     fields: {
@@ -152,23 +95,6 @@ const replies: MessageTable<PlainReply> = {
       ...participation,
     },
     optional: { detail },
-  },
-  statusReply: {
-    code: 36,
-    fields: { id: count, status },
-    optional: { site: text(0, 2 ** 20), release: text(0, 4_096), format: text(0, 4_096) },
-  },
-  traceReply: {
-    code: 37,
-    fields: {
-      id: count,
-      server: name,
-      host: node,
-      events: list(event),
-      next: count,
-      newest: count,
-      dropped: count,
-    },
   },
   changesReply: {
     code: 38,
@@ -272,21 +198,20 @@ const fullReplies: {
   },
 };
 
-const fullEntries = [...entriesOf(fullReplies, shortName), ...receiptReplies(fullReplies)];
+export const KEY_REPLY_ENTRIES: readonly MessageEntry[] = [
+  ...entriesOf(replies),
+  ...entriesOf(fullReplies, shortName),
+  ...receiptReplies(fullReplies),
+];
 
-/** The messages that a server may send to a client. */
-export const CLIENT_REPLIES: MessageSet<ClientReply> = new MessageSet<ClientReply>(
+/** All that a device reads. Its bundle leaves out the other replies. */
+export const DEVICE_REPLIES: MessageSet<ClientReply | Denial> = new MessageSet(
   "client reply",
-  [...entriesOf(replies), ...fullEntries],
+  [...KEY_REPLY_ENTRIES, ...entriesOf(DENIAL)],
   replyName,
 );
 
-/** The same, and denials: for clients that have sent credentials. */
-export const REPLIES_AND_DENIALS: MessageSet<ClientReply | Denial> = new MessageSet<
-  ClientReply | Denial
->("client reply", [...entriesOf(replies), ...entriesOf(DENIAL), ...fullEntries], replyName);
-
-function replyName(reply: ClientReply | Denial): string {
+export function replyName(reply: ClientReply | Denial): string {
   const released = receiptReplyName(reply);
   if (released !== undefined) return released;
   if (reply.type === "changesReply" && reply.unmerged !== undefined) return "changesFullReply";

@@ -17,7 +17,7 @@ import { FRAME_HEADER_BYTES, KEY_BYTES_MAX, PROSE_BYTES_MAX } from "../base/limi
 import { pack, type Plain } from "../msgpack/msgpack.js";
 import type { Fields, MessageTable } from "./record.js";
 import { CLIENT_REQUESTS } from "./requests.js";
-import { CLIENT_REPLIES } from "./replies.js";
+import { CLIENT_REPLIES } from "./all-replies.js";
 import { GREETINGS } from "./hello.js";
 import { PEER_FRAMES } from "./peer.js";
 import { goldenReplies, goldenRequests } from "../../test/support/golden.js";

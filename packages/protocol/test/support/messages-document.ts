@@ -7,9 +7,11 @@ import * as limits from "../../src/base/limits.js";
 import { LOG_ENTRIES } from "../../src/codec/log-entry.js";
 import type { MessageSet } from "../../src/schema/message-set.js";
 import { CLIENT_REQUESTS } from "../../src/schema/requests.js";
-import { REPLIES_AND_DENIALS } from "../../src/schema/replies.js";
+import { REPLIES_AND_DENIALS } from "../../src/schema/all-replies.js";
 import { CREDENTIALS, PROOFS } from "../../src/schema/credentials.js";
 import { GREETINGS } from "../../src/schema/hello.js";
+import { columns } from "../../src/devices/columns.js";
+import { COMPRESSED } from "../../src/devices/compressed.js";
 import { PIECES } from "../../src/devices/pieces.js";
 import { STREAM_MESSAGES } from "../../src/devices/stream-messages.js";
 import { PEER_FRAMES } from "../../src/schema/peer.js";
@@ -44,11 +46,13 @@ export function messagesDocument(): string {
     ["Client replies", REPLIES_AND_DENIALS as unknown as MessageSet<never>],
     ["Pieces of a long request", PIECES as unknown as MessageSet<never>],
     ["Streams of changes", STREAM_MESSAGES as unknown as MessageSet<never>],
+    ["Compressed changes", COMPRESSED as unknown as MessageSet<never>],
     ["Messages between servers", PEER_FRAMES as unknown as MessageSet<never>],
     ["Entries of a site's log", LOG_ENTRIES as unknown as MessageSet<never>],
     ["Requests between the workers of a site", WORKER_REQUESTS as unknown as MessageSet<never>],
     ["Replies between the workers of a site", WORKER_REPLIES as unknown as MessageSet<never>],
   ];
+  collect([{ name: "", kind: columns }], records);
   const sections = sets.map(([heading, { entries }]) => {
     for (const { fields } of entries) collect(fields, records);
     return section(

@@ -213,6 +213,7 @@ export class Changes {
     let looked = 0;
     let bytes = 0;
     let sent = 0;
+    let lastKey = "";
     let next = since;
     const keysMax = Math.min(limit, tuning.keysPageMax * (device ? DEVICE_PAGES : 1));
     const isFull = (): boolean =>
@@ -238,7 +239,8 @@ export class Changes {
           const change = this.#show(key, isReceipt || unmerged === true);
           const { versions } = change;
           bytes += KEY_OVERHEAD_BYTES + key.length + pageBytes(core, key, versions);
-          if (device !== undefined) sent += bytesSent(request, key, versions);
+          if (device !== undefined) sent += bytesSent(request, key, versions, lastKey);
+          lastKey = key;
           changes.set(key, change);
         }
         after = reach;

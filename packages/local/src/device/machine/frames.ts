@@ -2,19 +2,20 @@
 import {
   type ChangesRequest,
   type ClientReply,
-  decodeClientReply,
   encodeClientRequest,
   ProtocolError,
   type ReadRequest,
   TIMEOUT_MS_MAX,
 } from "@vclock/protocol";
 import {
+  decodeDeviceReply,
   decodePiece,
   decodeStreamMessage,
   type PieceReply,
   type StreamEnd,
   type WriteRequest,
 } from "@vclock/protocol/internal";
+import { inflateSync } from "fflate/browser";
 
 export type TimedRequest = ReadRequest | WriteRequest | ChangesRequest;
 
@@ -24,7 +25,8 @@ export type TimedRequest = ReadRequest | WriteRequest | ChangesRequest;
  */
 export function encodeRequest(request: TimedRequest): Uint8Array {
   const timeoutMs = Math.min(Math.ceil(request.timeoutMs), TIMEOUT_MS_MAX);
-  return encodeClientRequest({ ...request, timeoutMs });
+  const more = request.type === "changes" && { wantsCompression: true };
+  return encodeClientRequest({ ...request, timeoutMs, ...more });
 }
 
 /** @returns `undefined` if the frame is not a reply */
@@ -33,7 +35,7 @@ export function decodeReply(body: Uint8Array): ClientReply | PieceReply | Stream
     return (
       decodePiece("pieceReply", body) ??
       decodeStreamMessage("streamEnd", body) ??
-      decodeClientReply(body)
+      decodeDeviceReply(body, inflateSync)
     );
   } catch (error) {
     if (error instanceof ProtocolError) return undefined;

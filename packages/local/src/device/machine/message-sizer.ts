@@ -8,6 +8,8 @@ const BYTES_MIN = 2 * 1024;
 /** A message should take between these. */
 const SHORT_MS = 1_000;
 const LONG_MS = 3_000;
+/** A message counts if it has at least one of so many shares of the size. */
+const SHARES = 16;
 
 export class MessageSizer {
   /** The size of the next message. */
@@ -18,11 +20,14 @@ export class MessageSizer {
     this.#bytesMax = bytesMax;
   }
 
+  /** @param bytes on the wire. A full page that is compressed has only a share of the size */
   carried(bytes: number, tookMs: number): void {
     // The time of a short message says little about the link.
-    if (2 * bytes < this.bytes) return;
+    if (SHARES * bytes < this.bytes) return;
+    // The next message may not compress at all.
+    const fullMs = tookMs * Math.max(1, this.bytes / (2 * bytes));
     if (tookMs > LONG_MS) this.shrink();
-    else if (tookMs < SHORT_MS) this.bytes = Math.min(2 * this.bytes, this.#bytesMax);
+    else if (fullMs < SHORT_MS) this.bytes = Math.min(2 * this.bytes, this.#bytesMax);
   }
 
   shrink(): void {

@@ -24,6 +24,7 @@ import {
 } from "@vclock/protocol/internal";
 import { Violation } from "@vclock/simulation";
 import { type Accepted, capabilitiesOf, withPrivateWriter } from "../edge.js";
+import { frameOf } from "../reply-frames.js";
 import { type Ask, Streams } from "../streams.js";
 import type { World } from "../world.js";
 
@@ -75,7 +76,8 @@ export class SpaceEdge {
     if (identity === undefined) return undefined;
     const user = JSON.parse(atob(token.split(".")[1] as string)).sub as string;
     const own = { type: "hello", version: 1, cluster: "", role: "server", ...identity } as const;
-    const streams = new Streams(this.#world, send, encodeClientReply);
+    const encode = (reply: ClientReply): Uint8Array => frameOf(this.#world, reply);
+    const streams = new Streams(this.#world, send, encode);
     return {
       hello: { ...own, user, capabilities: capabilitiesOf(this.#world) },
       receive: (body) => {
@@ -83,7 +85,7 @@ export class SpaceEdge {
         const request = decodeClientRequest(body);
         if (request.type === "changes" && request.window !== undefined)
           streams.open(request, this.#streamOf(name, user));
-        else this.ask(name, user, request, (reply) => send(encodeClientReply(reply)));
+        else this.ask(name, user, request, (reply) => send(encode(reply)));
       },
       close: () => streams.close(),
     };
