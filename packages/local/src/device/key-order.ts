@@ -9,25 +9,35 @@ export interface Range {
   readonly reverse?: boolean | undefined;
 }
 
+const HIGH = /[\uD800-\uFFFF]/;
+
 /**
  * The order of UTF-8 bytes, which is that of code points. JavaScript's own order is faster, and
  * differs only if both keys have a character after U+D7FF.
  */
 export function compareKeys(a: string, b: string): number {
-  if (!/[\uD800-\uFFFF]/.test(a)) return a < b ? -1 : Number(a > b);
+  if (!HIGH.test(a)) return a < b ? -1 : Number(a !== b);
   const at = sharedLength(a, b);
   return (a.codePointAt(at) ?? -1) - (b.codePointAt(at) ?? -1);
 }
 
-/** The length of the longest common prefix that does not split a surrogate pair. */
-export function sharedLength(a: string, b: string): number {
-  let at = 0;
+/**
+ * The length of the longest common prefix that does not split a surrogate pair.
+ * @param guess if they share this much, it saves comparing that part unit by unit
+ */
+export function sharedLength(a: string, b: string, guess: number = 0): number {
+  let at = guess <= a.length && a.slice(0, guess) === b.slice(0, guess) ? guess : 0;
   while (at < a.length && a.charCodeAt(at) === b.charCodeAt(at)) at++;
   return (a.codePointAt(at - 1) ?? 0) > 0xffff ? at - 1 : at;
 }
 
 export function byKey(a: Pair<unknown>, b: Pair<unknown>): number {
   return compareKeys(a[0], b[0]);
+}
+
+/** Like {@link byKey}, but faster, for a list whose keys are distinct. */
+export function orderFor(pairs: readonly Pair<unknown>[]): typeof byKey {
+  return pairs.some(([key]) => HIGH.test(key)) ? byKey : (a, b) => (a[0] < b[0] ? -1 : 1);
 }
 
 /** The position of the first item that passes a test, which all later ones pass too. */

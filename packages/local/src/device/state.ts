@@ -260,7 +260,9 @@ export class Draft implements Patch {
 
   /** Like {@link editedKeys}, for the keys that decide who may do what in a space. */
   membershipKeys(): Set<string> {
-    return new Set([...this.base.editedMembers, ...[...this.rows.keys()].filter(isMembership)]);
+    const keys = new Set(this.base.editedMembers);
+    for (const [key, row] of this.rows) if (isEdited(row) && isMembership(key)) keys.add(key);
+    return keys;
   }
 
   row(key: string): Row {
@@ -315,7 +317,9 @@ export class Draft implements Patch {
   }
 
   #own(): Change[] {
-    return [...this.rows.values()].flatMap(({ changes }) => changes);
+    const own: Change[] = [];
+    for (const { changes } of this.rows.values()) for (const change of changes) own.push(change);
+    return own;
   }
 }
 

@@ -134,11 +134,12 @@ export class Reader {
   list<T>(range: Range, limit: number = Infinity, keepsEqual = false): AsyncIterable<Entry<T>[]> {
     const moment = this.#now(keepsEqual);
     const prefixes = this.#prefixes;
+    const isShown = hasKey(prefixes, range.prefix);
     function* present(rows: Iterable<Pair<Row>>): Generator<Pair<Row>> {
       for (const pair of rows) {
         const [key, row] = pair;
-        if (!hasKey(prefixes, key) || versionsOf(moment.meta, row, moment.nowMs).length === 0)
-          continue;
+        if (!isShown && !hasKey(prefixes, key)) continue;
+        if (versionsOf(moment.meta, row, moment.nowMs).length === 0) continue;
         yield pair;
         if (--limit === 0) return;
       }

@@ -29,6 +29,8 @@ export class LiveQuery {
   /** The id up to which the collection has been read, unless `#isAtEnd`. */
   #last: string | undefined;
   #isAtEnd = false;
+  /** Whether it has found no record yet, not even one that the query leaves out. */
+  #isBlank = true;
   /** The changed keys that are not looked at yet, and the ids of the records that they change. */
   readonly #changes: (readonly string[])[] = [];
   readonly #stale = new Set<string>();
@@ -69,7 +71,13 @@ export class LiveQuery {
   }
 
   async #markStale(pace: () => Promise<void>): Promise<void> {
-    for (const [at, key] of (this.#changes.shift() ?? []).entries()) {
+    const keys = this.#changes.shift() ?? [];
+    // After a first sync, reading page by page is faster than reading each record.
+    if (this.#isBlank && keys.length > STEP_RECORDS) {
+      this.#isAtEnd = false;
+      return;
+    }
+    for (const [at, key] of keys.entries()) {
       const id = recordIdOf(this.#table.prefix, key);
       if (id !== undefined) this.#stale.add(id);
       if (at % STEP_RECORDS === 0) await pace();
@@ -132,7 +140,10 @@ export class LiveQuery {
   async #take(stored: Stored, readAt: number): Promise<void> {
     const records = this.#records;
     const { limit = Infinity } = this.#query;
-    const at = firstWhere(records, ({ id }) => this.#compare(id, stored.id) >= 0);
+    const isReached = ({ id }: AnyRecord): boolean => this.#compare(id, stored.id) >= 0;
+    const last = records.at(-1);
+    const at = last && isReached(last) ? firstWhere(records, isReached) : records.length;
+    this.#isBlank = false;
     const before = records[at]?.id === stored.id ? records[at] : undefined;
     const record = await select(
       this.#table,

@@ -6,15 +6,16 @@
  * @see SPEC.md D-8, D-17, D-18
  */
 import { ClosedError, type VclockError } from "@vclock/sdk";
-import { isEqual } from "@vclock/sdk/internal";
 import { addLoss, type Damage, Loss, recover } from "../device/damage.js";
 import { adopt, restored } from "../device/outbox/restore.js";
 import { byKey, merged, type Pair } from "../device/key-order.js";
 import { firstMeta } from "../device/meta.js";
+import { isSameBytes } from "../device/same-bytes.js";
 import { Draft, type Row, State } from "../device/state.js";
 import { type Decoded, stateIn } from "./entry.js";
 import { Log, type Outcome } from "./log.js";
 import { Packer } from "./packer.js";
+import { packRows } from "./page.js";
 import { type DeviceStorage, storageError } from "./storage.js";
 
 /** A full storage is tried again after 1, 2, 4, ... steps, and at least after this many. */
@@ -383,6 +384,8 @@ export class Database {
   }
 }
 
+/** Compares them as they are stored, because a row may or may not have been decoded again. */
 function differ(a: Row, b: Row): boolean {
-  return a.versions.length !== b.versions.length || !isEqual(a, b);
+  if (a.versions.length !== b.versions.length) return true;
+  return !isSameBytes(packRows([["", a]]), packRows([["", b]]));
 }

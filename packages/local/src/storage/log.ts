@@ -25,9 +25,12 @@ const COMPACT_BYTES = 64 * 1024;
  * no pages.
  */
 const PAGES_SHARE = 1 / 16;
-/** A patch with more rows goes into pages at once, if it has more rows than the pages do. */
+/**
+ * A patch goes into pages at once if it has more rows than this, and a few for each page. The next
+ * write would compact the log anyway, and until then its rows would stay in memory.
+ */
 const PATCH_ROWS_MIN = 1_000;
-const ROWS_PER_PAGE = 60;
+const PATCH_ROWS_PER_PAGE = 5;
 /** A rewrite must free at least this share of the storage, to limit write amplification. */
 const REWRITE_GAIN = 1 / 128;
 const REWRITE_ENTRIES = 16;
@@ -124,7 +127,7 @@ export class Log {
     const { meta, rows, base, newOrigin, purges, usesReserve, rewrites, onTurn } = write;
     const append = async (): Promise<Outcome> =>
       newOrigin ? "full" : this.#add(this.#next(meta, rows), { usesReserve, onTurn });
-    const isLarge = rows.length > PATCH_ROWS_MIN + ROWS_PER_PAGE * base.rows.pages.length;
+    const isLarge = rows.length > PATCH_ROWS_MIN + PATCH_ROWS_PER_PAGE * base.rows.pages.length;
     const isDue = purges || isLarge || this.#bytes > this.#bytesMax;
     this.missing = new Map();
     this.compacted = undefined;

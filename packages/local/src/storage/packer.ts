@@ -1,8 +1,16 @@
 /** Sorts, packs and unpacks many rows, with pauses in which the tab can paint and handle input. */
-import { byKey, compareKeys, firstWhere, merged, type Pair } from "../device/key-order.js";
+import { unref } from "@vclock/sdk/internal";
+import {
+  type byKey,
+  compareKeys,
+  firstWhere,
+  merged,
+  orderFor,
+  type Pair,
+} from "../device/key-order.js";
 import type { Page, Pages } from "../device/paged-map.js";
 import { isEdited, type Row } from "../device/state.js";
-import { packRows, pageOf } from "./page.js";
+import { type LazyPage, packRows, pageOf } from "./page.js";
 
 /** The most that a page should weigh, which is about 60 rows with short values. */
 const PAGE_WEIGHT = 16 * 1024;
@@ -10,6 +18,8 @@ const PAGE_WEIGHT = 16 * 1024;
 const ROW_WEIGHT = 256;
 /** How many rows are handled between two pauses. */
 const SLICE_ROWS = 8_000;
+/** The rows of a first sync stay decoded this long, because an app usually reads them at once. */
+const FIRST_ROWS_MS = 2_000;
 
 export class Packer {
   readonly #pause: () => Promise<unknown>;
@@ -20,21 +30,22 @@ export class Packer {
   }
 
   /** A merge sort: `sort` finds the two sorted halves, and only merges them. */
-  async sort(rows: Pair<Row>[]): Promise<Pair<Row>[]> {
-    if (rows.length <= SLICE_ROWS) return rows.sort(byKey);
-    const halves = [await this.sort(rows.splice(rows.length / 2)), await this.sort(rows)] as const;
+  async sort(rows: Pair<Row>[], order: typeof byKey = orderFor(rows)): Promise<Pair<Row>[]> {
+    if (rows.length <= SLICE_ROWS) return rows.sort(order);
+    const second = await this.sort(rows.splice(rows.length / 2), order);
+    const first = await this.sort(rows, order);
     await this.#pause();
-    return halves[1].concat(halves[0]).sort(byKey);
+    return first.concat(second).sort(order);
   }
 
   /**
    * Divides sorted rows into pages of equal weight.
-   * @param keepsRows saves decoding them, but their values keep whole replies in memory
+   * @param keepsRows saves decoding them, if they are read soon
    */
-  async pack(rows: readonly Pair<Row>[], keepsRows = false): Promise<Pair<Page<Row>>[]> {
+  async pack(rows: readonly Pair<Row>[], keepsRows = false): Promise<Pair<LazyPage>[]> {
     const total = rows.reduce((sum, [, row]) => sum + weightOf(row), 0);
     const share = total / Math.ceil(total / PAGE_WEIGHT);
-    const pages: Pair<Page<Row>>[] = [];
+    const pages: Pair<LazyPage>[] = [];
     for (let end = 0; end < rows.length;) {
       const start = end;
       for (let weight = 0; weight < share && end < rows.length;)
@@ -55,7 +66,7 @@ export class Packer {
    */
   async repack(pages: Pages<Row>, changes: readonly Pair<Row>[]): Promise<Pages<Row>> {
     const isKept = ([, row]: Pair<Row>): boolean => row.versions.length > 0 && !isEdited(row);
-    if (pages.length === 0) return this.pack(changes.filter(isKept), true);
+    if (pages.length === 0) return this.#packFirst(changes.filter(isKept));
     const packed: Pages<Row>[] = [];
     let end = 0;
     for (const [at, page] of pages.entries()) {
@@ -68,9 +79,23 @@ export class Packer {
     return packed.flat();
   }
 
+  async #packFirst(rows: readonly Pair<Row>[]): Promise<Pages<Row>> {
+    const isLarge = rows.length > SLICE_ROWS;
+    const pages = await this.pack(rows, isLarge);
+    const release = (): void => {
+      for (const [, page] of pages) page.release();
+    };
+    if (isLarge) unref(setTimeout(release, FIRST_ROWS_MS));
+    return pages;
+  }
+
   async unpack(pages: readonly Page<Row>[]): Promise<Pair<Row>[]> {
-    for (const { pairs } of pages) await this.handled(pairs.length);
-    return pages.flatMap(({ pairs }) => pairs);
+    const rows: Pair<Row>[] = [];
+    for (const { pairs } of pages) {
+      for (const pair of pairs) rows.push(pair);
+      await this.handled(pairs.length);
+    }
+    return rows;
   }
 
   /** Counts rows, and pauses if enough have been handled. */

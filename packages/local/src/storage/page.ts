@@ -22,12 +22,13 @@ export function packRows(rows: readonly Pair<Row>[]): Uint8Array {
   const values: Uint8Array[] = [];
   const others: unknown[] = [];
   let lastKey = "";
+  let shared = 0;
   let node = "";
   let counter = 0;
   let atMs = 0;
   let lastUser: string | undefined;
   for (const [key, row] of rows) {
-    const shared = sharedLength(lastKey, key);
+    shared = sharedLength(lastKey, key, shared);
     items.push(shared, key.slice(shared));
     lastKey = key;
     if (!isPlain(row)) {
@@ -92,29 +93,41 @@ export function unpackRows(bytes: Uint8Array): Pair<Row>[] {
   return rows;
 }
 
-/** @param pairs without them, the page is decoded when it is first read */
-export function pageOf(bytes: Uint8Array, pairs?: readonly Pair<Row>[]): Page<Row> {
+/** @param pairs they stay until they are read or released. Without them, a read decodes the page */
+export function pageOf(bytes: Uint8Array, pairs?: readonly Pair<Row>[]): LazyPage {
   return new LazyPage(bytes, pairs);
 }
 
-/** A class, because thousands of objects with their own getters are slow to make. */
-class LazyPage implements Page<Row> {
-  #pairs: readonly Pair<Row>[] | undefined;
+/**
+ * Rows take ten times the memory of their bytes, so the garbage collector may take them after a
+ * read. A class, because thousands of objects with their own getters are slow to make.
+ */
+export class LazyPage implements Page<Row> {
+  #kept: readonly Pair<Row>[] | undefined;
+  #released: WeakRef<readonly Pair<Row>[]> | undefined;
 
   constructor(
     readonly bytes: Uint8Array,
     pairs: readonly Pair<Row>[] | undefined,
   ) {
-    this.#pairs = pairs;
+    this.#kept = pairs;
   }
 
   get pairs(): readonly Pair<Row>[] {
     try {
-      this.#pairs ??= unpackRows(this.bytes);
-      return this.#pairs;
+      const pairs = this.#released?.deref() ?? (this.#kept ??= unpackRows(this.bytes));
+      this.release();
+      return pairs;
     } catch (cause) {
       throw storageError(cause);
     }
+  }
+
+  release(): void {
+    // Older versions of Hermes have no weak references.
+    if (this.#kept === undefined || typeof WeakRef === "undefined") return;
+    this.#released = new WeakRef(this.#kept);
+    this.#kept = undefined;
   }
 }
 

@@ -9,6 +9,7 @@
  */
 import {
   type AssembledRecord,
+  contentOfRecord,
   fieldKey,
   fieldOfKey,
   type Fields,
@@ -55,7 +56,8 @@ export const DELETED_FOREVER: Fields = { $deleted: {}, $format: FORMAT, $isForev
 
 /** The value of the head after a delete that can be undone. */
 export function deletedHead(record: AssembledRecord, isSame: IsSame): Fields {
-  const { key: head, content } = record;
+  const head = record.key;
+  const content = contentOfRecord(record);
   const pending = [...record.reads.values()].flatMap(({ key, versions }) =>
     versions.filter((each) => "pending" in each).map((each) => dated(key, each)),
   );

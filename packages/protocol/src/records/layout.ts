@@ -56,8 +56,6 @@ export interface AssembledRecord<Read extends RecordKey = RecordKey> {
   /** Whether the head holds all fields; `undefined` if the keys do not show the layout. */
   readonly isOneKey: boolean | undefined;
   readonly versions: ReadonlyMap<string, Versions>;
-  /** The latest value of each field. */
-  readonly content: Fields;
 }
 
 export function isRecordId(id: unknown): boolean {
@@ -113,7 +111,8 @@ export function assembleRecord<Read extends RecordKey>(
   all: readonly Read[],
 ): AssembledRecord<Read> {
   const key = headKey(prefix, id);
-  const reads = new Map(all.map((read) => [read.key, read]));
+  const reads = new Map<string, Read>();
+  for (const read of all) reads.set(read.key, read);
   const ofHead = latestFirst(reads.get(key)?.versions ?? []);
   const deletes = ofHead.filter((each) => deletedContent(each) !== undefined);
   // A delete that keeps nothing cannot stand in for the head.
@@ -127,20 +126,24 @@ export function assembleRecord<Read extends RecordKey>(
   for (const read of fieldReads) {
     const field = fieldOfKey(key, read.key);
     // Concurrent changes can leave a record with both layouts.
-    const inHead = heads.length > 0 ? (versions.get(field) ?? []) : [];
-    const values = inHead.filter((each) => valueOfVersion(each) !== undefined);
+    const inHead = heads.length > 0 ? versions.get(field) : undefined;
+    const values = inHead?.filter((each) => valueOfVersion(each) !== undefined);
     const inKey = latestFirst(read.versions);
-    versions.set(field, values.length > 0 ? byTime([...inKey, ...values]) : inKey);
+    versions.set(field, values?.length ? byTime([...inKey, ...values]) : inKey);
   }
-  const shown = [...versions].map(([field, [latest]]) => [field, valueOfVersion(latest)] as const);
-  const content = Object.fromEntries(shown.filter(([, value]) => value !== undefined));
 
   const hasContent = fieldReads.length > 0 || ofHead.length > deletes.length;
   let state: AssembledRecord["state"] = hasContent ? "broken" : "absent";
   if (restorable.length > 0) state = fieldReads.length > 0 ? "edited" : "deleted";
   if (heads.length > 0) state = "live";
   const isOneKey = fieldReads.length > 0 ? false : heads[0] && valueOfVersion(heads[0]) !== true;
-  return { id, key, reads, state, heads, deletes, isOneKey, versions, content };
+  return { id, key, reads, state, heads, deletes, isOneKey, versions };
+}
+
+/** The latest value of each field. */
+export function contentOfRecord({ versions }: AssembledRecord): Fields {
+  const shown = [...versions].map(([field, [latest]]) => [field, valueOfVersion(latest)] as const);
+  return Object.fromEntries(shown.filter(([, value]) => value !== undefined));
 }
 
 /** The same for a reader that knows only the key of the head, and needs no id. */
@@ -157,6 +160,7 @@ function versionsInHead(heads: Versions, [deleted]: Versions): Map<string, Versi
     heads.length === 0 && deleted !== undefined
       ? [withValue(deleted, deletedContent(deleted))]
       : heads.filter((head) => valueOfVersion(head) !== true);
+  if (holders.length === 0) return new Map();
   const fields = new Set(
     holders.flatMap((holder) => Object.keys(valueOfVersion(holder) as Fields)),
   );

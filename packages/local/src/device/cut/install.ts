@@ -114,7 +114,7 @@ function installRows(draft: Draft, { overlay, prefixes, runs: more }: Pull): Row
       isSameVersion(version, old[at] as StoredVersion) &&
       (version.expiresAtMs ?? version.parts) === undefined;
     if (old.length !== versions.length || !versions.every(isKept)) {
-      if (hasKey(prefixes, key) && copied.length > 0) replaced.add(key, row);
+      if (copied.length > 0 && hasKey(prefixes, key)) replaced.add(key, row);
       draft.setRow(key, { versions });
     }
     if (edited.has(key)) forgetFound(draft, key);

@@ -69,6 +69,7 @@ export function forgetSpares(draft: Draft): void {
   const headOf = headFinder(draft.meta);
   const heads = new Set<string>();
   for (const [key, { lost }] of draft.rows) {
+    if (lost.length === 0 && draft.base.edited.size === 0) continue;
     const head = headOf(key);
     if (head !== undefined && (lost.length > 0 || draft.base.edited.has(head))) heads.add(head);
   }

@@ -105,8 +105,10 @@ export class FieldsView {
 
 /** The shown value of each field, before `upgrade` and the schema. */
 export function contentOf(versions: Named): Fields {
-  const shown = [...versions].filter(([name, [first]]) => isField(name) && hasValue(first));
-  return Object.fromEntries(shown.map(([name, [first]]) => [name, valueOfVersion(first)]));
+  const shown: [string, unknown][] = [];
+  for (const [name, all] of versions)
+    if (isField(name) && hasValue(all[0])) shown.push([name, valueOfVersion(all[0])]);
+  return Object.fromEntries(shown);
 }
 
 export function isField(name: string): boolean {

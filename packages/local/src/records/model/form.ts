@@ -16,9 +16,10 @@ import {
 } from "@vclock/protocol/internal";
 import type { Outcome, Undone } from "../../foundation/index.js";
 import { fieldOfName, FieldsView, type Named } from "./fields.js";
+import { type Opened, PackedOpened } from "./opened.js";
 import { among, isContainer, mergedVersions, rebased } from "./parts.js";
 import type { Table } from "./table.js";
-import { copyOf, isObject, isSame, own } from "./values.js";
+import { isObject, isSame, own } from "./values.js";
 
 /** Vue and Svelte wrap records in proxies, which a weak map does not know. They leave functions. */
 const FORM = Symbol.for("vclock.form");
@@ -29,16 +30,6 @@ let ticks = 0;
 /** Orders reads and saves within this program. */
 export function tick(): number {
   return ++ticks;
-}
-
-/** A record as it was read. */
-export interface Opened {
-  readonly id: string;
-  readonly named: Named;
-  readonly heads: readonly RecordVersion[];
-  /** The fields as the app has got them, and whether they have passed the schema. */
-  readonly shown: Fields;
-  readonly isChecked: boolean;
 }
 
 /** One call that has stored some fields. */
@@ -106,29 +97,31 @@ export interface FailedWrite {
 
 /** Shared by the forms that one subscription makes for a record, one after each change. */
 interface Series {
-  readonly saves: Map<string, Save>;
+  saves: Map<string, Save> | undefined;
   /** The values that other changes have replaced since the user last saved these fields. */
-  readonly replaced: Map<string, unknown>;
+  replaced: Map<string, unknown> | undefined;
 }
 
+const NO_SAVES: ReadonlyMap<string, Save> = new Map();
+
+/** Most records are never saved, so the maps and sets of a form are made at their first use. */
 export class Form {
   /** Whether the record is from a subscription, so that a row and a form may both save it. */
   isShared = false;
   readonly opened: Opened;
   readonly readAt: number;
   readonly #table: Table;
-  readonly #saves = new Map<string, Save>();
+  #saves: Map<string, Save> | undefined;
   /** The merging fields for which the app has passed a value without its earlier saves. */
-  readonly #buildsOnRecord = new Set<string>();
+  #buildsOnRecord: Set<string> | undefined;
   readonly #series: Series;
 
   /** @param earlier the previous form of the same subscription */
   constructor(table: Table, opened: Opened, readAt: number, earlier?: Form) {
-    // Copied, because the app may change a value in place before it saves it.
-    this.opened = { ...opened, shown: copyOf(opened.shown) };
+    this.opened = new PackedOpened(opened);
     this.readAt = readAt;
     this.#table = table;
-    this.#series = earlier ? earlier.#series : { saves: new Map(), replaced: new Map() };
+    this.#series = earlier ? earlier.#series : { saves: undefined, replaced: undefined };
     if (earlier) this.#noteReplaced(earlier.opened.shown);
   }
 
@@ -139,9 +132,10 @@ export class Form {
 
   /** A backend's records get no symbol, because React's server components refuse those. */
   attachTo<R extends object>(record: R): R {
-    forms.set(record, this);
     const isInApp = this.#table.local !== undefined || "document" in globalThis;
-    return isInApp ? Object.defineProperty(record, FORM, { value: () => this }) : record;
+    if (isInApp) Object.defineProperty(record, FORM, { value: () => this });
+    else forms.set(record, this);
+    return record;
   }
 
   /** What the user has seen, with their own saves. */
@@ -184,12 +178,12 @@ export class Form {
     const result = rebased(kind, value, own(this.opened.shown, field), save.value);
     // Without a new change, it is a form that takes back its own save, unless the app has already
     // shown that it builds on the record.
-    if (result === undefined) return this.#buildsOnRecord.has(field) ? save.value : value;
+    if (result === undefined) return this.#buildsOnRecord?.has(field) ? save.value : value;
     const lacksSaves =
       kind === "set"
         ? (result as unknown[]).length !== (value as unknown[]).length
         : !isSame(result, value);
-    if (lacksSaves) this.#buildsOnRecord.add(field);
+    if (lacksSaves) (this.#buildsOnRecord ??= new Set()).add(field);
     return result;
   }
 
@@ -226,28 +220,30 @@ export class Form {
   /** Whether a value is the one that another change has just replaced. */
   setsBack(field: string, value: unknown): boolean {
     const { replaced } = this.#series;
-    return replaced.has(field) && isSame(replaced.get(field), value);
+    return replaced?.has(field) === true && isSame(replaced.get(field), value);
   }
 
   didSave(field: string, saved: Pick<Save, "value" | "named" | "attempt" | "passed">): void {
-    const before = this.#saves.get(field);
+    const saves = (this.#saves ??= new Map<string, Save>());
+    const before = saves.get(field);
     const known = before && !before.attempt.isDoubtful ? before.named : [];
     const named = new Map([...known, ...saved.named]);
     const save = { ...saved, named, readAt: this.readAt, at: tick() };
     // Each save of a field that merges writes other keys, so its outcome still matters.
     if (named.size === saved.named.size) before?.attempt.release(field);
-    else before?.attempt.onFailure((outcome) => this.#saves.get(field)?.attempt.take(outcome));
-    this.#saves.set(field, save);
+    else before?.attempt.onFailure((outcome) => saves.get(field)?.attempt.take(outcome));
+    saves.set(field, save);
+    this.#series.saves ??= new Map();
     this.#series.saves.set(field, save);
-    this.#series.replaced.delete(field);
+    this.#series.replaced?.delete(field);
   }
 
   /** @param fields all that a call has passed, changed or not */
   didPass(fields: Fields): void {
     const passed = Object.keys(fields);
-    for (const [field, save] of this.#saves)
+    for (const [field, save] of this.#saves ?? NO_SAVES)
       if (passed.includes(field) && isSame(fields[field], save.value))
-        this.#saves.set(field, { ...save, passed });
+        this.#saves?.set(field, { ...save, passed });
   }
 
   #undone(name: string, version: RecordVersion): (FailedWrite & Undone) | undefined {
@@ -265,13 +261,14 @@ export class Form {
 
   #noteReplaced(before: Fields): void {
     const { shown } = this.opened;
-    const { saves, replaced } = this.#series;
+    const { saves = NO_SAVES, replaced = new Map<string, unknown>() } = this.#series;
     for (const field of Object.keys({ ...before, ...shown })) {
       const value = own(shown, field);
       const isOwn = saves.has(field) && isSame(saves.get(field)?.value, value);
       if (!isOwn && !replaced.has(field) && !isSame(own(before, field), value))
         replaced.set(field, own(before, field));
     }
+    if (replaced.size > 0) this.#series.replaced = replaced;
   }
 
   /**
@@ -279,7 +276,7 @@ export class Form {
    * save counts as a row's if it had only some of the fields that the form passes.
    */
   #isBehindRow(field: string, fields: Fields): boolean {
-    const passed = this.#saves.get(field)?.passed;
+    const passed = this.#saves?.get(field)?.passed;
     if (!this.isShared || passed === undefined) return false;
     const isPart = passed.every((name) => Object.hasOwn(fields, name));
     const isByRow = isPart && passed.length < Object.keys(fields).length;
@@ -291,13 +288,14 @@ export class Form {
    * through the previous record, too late for this one to show it, counts as a save of this form.
    */
   #saved(): ReadonlyMap<string, Save> {
-    for (const [field, save] of this.#series.saves) {
-      const knownAt = this.#saves.get(field)?.at ?? this.readAt;
+    for (const [field, save] of this.#series.saves ?? NO_SAVES) {
+      const knownAt = this.#saves?.get(field)?.at ?? this.readAt;
       if (save.readAt >= this.readAt || save.at <= knownAt) continue;
+      this.#saves ??= new Map();
       if (this.#shows(save)) this.#saves.delete(field);
       else this.#saves.set(field, { ...save, value: this.#valueWith(field, save) });
     }
-    return this.#saves;
+    return this.#saves ?? NO_SAVES;
   }
 
   /** Another form's save of a field that merges lacks what only this record shows. */
@@ -316,8 +314,9 @@ export class Form {
   }
 
   #shows({ named }: Save): boolean {
+    const opened = this.opened.named;
     return [...named].every(([name, [saved]]) => {
-      const values = (this.opened.named.get(name) ?? []).map(valueOfVersion);
+      const values = (opened.get(name) ?? []).map(valueOfVersion);
       return saved ? among(values)(valueOfVersion(saved)) : values[0] === undefined;
     });
   }
