@@ -18,7 +18,14 @@ import { serverHello, FakeListener, say, GREET } from "./support/fake-peer.js";
 import { RawConnection } from "./support/raw-connection.js";
 import { waitFor } from "./support/wait-for.js";
 
-const LISTED = [...CAPABILITIES, "patches", "formats", "devices", `format-${FORMAT_MAX}`];
+const LISTED = [
+  ...CAPABILITIES,
+  "patches",
+  "formats",
+  "devices",
+  "increments",
+  `format-${FORMAT_MAX}`,
+];
 
 /** Connects as a client of this release. */
 async function listing(port: number, capabilities: readonly string[]) {

@@ -8,6 +8,9 @@ import type { ChangesRequest, ClientReply, ClientRequest, ErrorReply } from "@vc
 import {
   type Applicant,
   checkSpaces,
+  costOfWrite,
+  isWrite,
+  KEYS_PER_REQUEST,
   type SpaceRequest,
   type SpaceSteps,
   StreamCheck,
@@ -124,7 +127,7 @@ export class Session {
   }
 
   /**
-   * Counts a request, once for each of its keys, and checks whether its user may make it.
+   * Counts a request, and checks whether its user may make it.
    *
    * @returns how many milliseconds it has to wait, or the reply if the user may not make it
    */
@@ -136,7 +139,7 @@ export class Session {
     const waitMs = access.limits.waitMs(user);
     const isTooLate = waitMs > 0 && "timeoutMs" in request && waitMs >= request.timeoutMs;
     if (isTooLate || waitMs > DELAY_MS_MAX) return this.#overload(request);
-    access.limits.requested(user, 1 + ("others" in request ? (request.others?.length ?? 0) : 0));
+    access.limits.requested(user, costOf(request));
     const denial = this.denial(request);
     // Clients use status requests as pings. A denial serves that purpose too, so it is not logged.
     const isPing = request.type === "status" && denial !== undefined;
@@ -302,4 +305,10 @@ export class Session {
     const denial = failure(this.#server, { id, code: "bad-request", message });
     return { ...denial, reason: "not-allowed" };
   }
+}
+
+/** Each key of a read counts as a request, because each can have a long value. */
+function costOf(request: ClientRequest): number {
+  const keys = 1 + ("others" in request ? (request.others?.length ?? 0) : 0);
+  return isWrite(request) ? costOfWrite(keys, KEYS_PER_REQUEST) : keys;
 }

@@ -15,8 +15,10 @@ import {
   type Credit,
   decodePiece,
   decodeStreamMessage,
+  EchoFilter,
   encodePiece,
   encodeStreamMessage,
+  isWrite,
   type Piece,
   replyFor,
   supports,
@@ -86,6 +88,8 @@ interface Connected {
   isDevice: boolean;
   /** Whether it is a device that can wait at a quota. */
   isLaterDevice: boolean;
+  /** Set with the first write that the client keeps. */
+  echo: EchoFilter | undefined;
 }
 
 interface Arriving extends Holder {
@@ -156,6 +160,7 @@ export class Clients {
       isNotified: false,
       isDevice: false,
       isLaterDevice: false,
+      echo: undefined,
     };
     this.#all.add(connected);
     this.pool.take(user.name, 1);
@@ -275,6 +280,8 @@ export class Clients {
     connected.isLaterDevice ||= isOfLaterDevice(request);
     // The replies to two requests with one id could not be told apart.
     if (client.waiting.get(id) !== undefined) throw new Error(`request id ${id} is already in use`);
+    if (isWrite(request) && request.isKept === true)
+      (connected.echo ??= new EchoFilter()).arrived(request);
     this.#parts.admission.submit(client, request, body.length);
   }
 
@@ -299,9 +306,10 @@ export class Clients {
       reply = { ...reply, site, release: RELEASE, format: JSON.stringify(this.#parts.format?.()) };
     }
     const understood = connected.isLaterDevice ? reply : withFinalQuota(request, reply);
+    const short = connected.echo?.shorten(understood) ?? understood;
     let sent = reply;
     try {
-      const frame = this.#encode(request, replyFor(understood, guest.capabilities));
+      const frame = this.#encode(request, replyFor(short, guest.capabilities));
       connected.sentBytes = frame.length;
       connection.send(frame);
     } catch (error) {

@@ -10,7 +10,7 @@ import {
   type Refusal,
   type ServerHello,
 } from "@vclock/protocol";
-import { CAPABILITIES, DEVICES, STREAMS, withDetail } from "@vclock/protocol/internal";
+import { CAPABILITIES, DEVICES, INCREMENTS, STREAMS, withDetail } from "@vclock/protocol/internal";
 import { nameOfNode } from "@vclock/replica";
 import { formatCapability, lowestLimit } from "@vclock/replica/internal";
 
@@ -53,6 +53,7 @@ export const SERVER_CAPABILITIES: readonly string[] = [
   PATCHES,
   FORMATS,
   DEVICES,
+  INCREMENTS,
   STREAMS,
 ];
 

@@ -5,7 +5,7 @@
 import type { IncomingMessage } from "node:http";
 import { createServer, type Socket } from "node:net";
 import { encodeHello, TLS_REQUIRED, type Hello, type Refusal } from "@vclock/protocol";
-import { capabilitiesOf, refusalFor, supports } from "@vclock/protocol/internal";
+import { capabilitiesOf, refusalFor, supports, KEYS_PER_REQUEST } from "@vclock/protocol/internal";
 import type { Access, Caller } from "../access/access.js";
 import type { Jwt } from "../access/issuers.js";
 import type { Guest } from "../access/session.js";
@@ -169,8 +169,8 @@ export class Listener {
     const parts = supports(capabilities, "parts") ? own.parts : undefined;
     const lists = hello.capabilities !== undefined;
     const rate = user.requestsPerSecond;
-    const ofUser = lists &&
-      user !== UNRESTRICTED && { user: user.name, requestsPerSecond: rate && Math.ceil(rate) };
+    const terms = rate && { requestsPerSecond: Math.ceil(rate), keysPerRequest: KEYS_PER_REQUEST };
+    const ofUser = lists && user !== UNRESTRICTED && { user: user.name, ...(terms || {}) };
     connection.send(encodeHello({ ...helloOf(own, lists), parts, ...ofUser }));
     onClient(connection, { agent, caller, user, capabilities });
   }

@@ -84,6 +84,8 @@ export interface Change extends Edit {
   readonly group: readonly [first: number, size: number];
   /** The number of its push. */
   readonly push?: number | undefined;
+  /** For an increment: the last batch that had it. See `outbox/batch.ts`. */
+  readonly batch?: { readonly push: number; readonly isFirst: boolean } | undefined;
   /** The dot of the first receipt for that push, and the dot that this receipt gives the change. */
   readonly receipt?: Dot | undefined;
   readonly dot?: Dot | undefined;

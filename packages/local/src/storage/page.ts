@@ -13,6 +13,7 @@ import { packValue } from "@vclock/protocol";
 import { unpackViews } from "@vclock/protocol/internal";
 import { join, omitUndefined } from "@vclock/sdk/internal";
 import { type Pair, sharedLength } from "../device/key-order.js";
+import { asMade, spelledOut } from "../device/outbox/batch.js";
 import type { Page } from "../device/paged-map.js";
 import { type StoredVersion, isEdited, NO_ROW, type Row } from "../device/state.js";
 import { storageError } from "./storage.js";
@@ -33,7 +34,8 @@ export function packRows(rows: readonly Pair<Row>[]): Uint8Array {
     lastKey = key;
     if (!isPlain(row)) {
       items.push(null);
-      others.push(omitUndefined(withContexts(row, (context) => context.toBytes())));
+      const stored = { ...row, changes: spelledOut(row.changes) };
+      others.push(omitUndefined(withContexts(stored, (context) => context.toBytes())));
       continue;
     }
     const { dot, writtenAtMs, user, value } = row.versions[0] as StoredVersion;
@@ -134,7 +136,9 @@ export class LazyPage implements Page<Row> {
 /** Decodes a row that is stored as an object, as all rows of earlier formats are. */
 export function rowOf(stored: Row): Row {
   // Format 1 has no lost versions.
-  return withContexts({ ...NO_ROW, ...stored }, (bytes) => CausalContext.fromBytes(bytes as never));
+  const row = { ...NO_ROW, ...stored };
+  const made = { ...row, changes: asMade(row.changes), rejected: asMade(row.rejected) };
+  return withContexts(made, (bytes) => CausalContext.fromBytes(bytes as never));
 }
 
 function isPlain(row: Row): boolean {

@@ -9,7 +9,10 @@ import {
   CAPABILITIES,
   decodePiece,
   DEVICES,
+  EchoFilter,
   encodePiece,
+  INCREMENTS,
+  incrementIn,
   isWrite,
   prefixesOf,
   STREAMS,
@@ -44,6 +47,8 @@ export class Edge {
   readonly denied: Set<string> = new Set();
   /** The users who may not write at all. */
   readonly readOnly: Set<string> = new Set();
+  /** The servers that refuse batches and send whole replies, as older releases do. */
+  readonly older: Set<string> = new Set();
   readonly #world: World;
   readonly #uploads = new Map<string, Uploads>();
 
@@ -65,16 +70,24 @@ export class Edge {
         ? ANONYMOUS
         : (JSON.parse(atob(token.split(".")[1] as string)).sub as string);
     const own = { type: "hello", version: 1, cluster: "", role: "server", ...identity } as const;
-    const hello = { ...own, user, capabilities: capabilitiesOf(this.#world) };
+    const isOlder = this.older.has(name);
+    const capabilities = [...capabilitiesOf(this.#world), ...(isOlder ? [] : [INCREMENTS])];
+    const hello = { ...own, user, capabilities };
     const uploads = this.#uploads.get(identity.run) ?? new Uploads(1 << 22);
     this.#uploads.set(identity.run, uploads);
     const watches = new Set<() => void>();
-    const encode = (reply: ClientReply): Uint8Array =>
-      frameOf(this.#world, canary.reply?.(reply) ?? reply);
+    const echo = isOlder ? undefined : new EchoFilter();
+    const encode = (reply: ClientReply): Uint8Array => {
+      const whole = canary.reply?.(reply) ?? reply;
+      const short = echo?.shorten(whole) ?? whole;
+      if ("own" in short) history.count("own versions");
+      return frameOf(this.#world, short);
+    };
     const streams = new Streams(this.#world, send, encode);
     const ask = (asked: ClientRequest, take: (reply: ClientReply) => void): (() => void) => {
       checkTimes(asked, this.#world);
       const observe = history.arrived(asked, user);
+      if (isWrite(asked) && asked.isKept === true) echo?.arrived(asked);
       const answer = (reply: ClientReply): void => {
         observe(reply);
         take(reply);
@@ -83,7 +96,8 @@ export class Edge {
         answer(denial(name, asked.id));
         return () => {};
       }
-      const request = withPrivateWriter(user, canary.request?.(asked, this.#world) ?? asked);
+      const named = withPrivateWriter(user, canary.request?.(asked, this.#world) ?? asked);
+      const request = isOlder ? withoutBatches(named) : named;
       let cancel = (): void => {};
       cancel = servers.ask(name, request, user, (reply) => {
         watches.delete(cancel);
@@ -129,6 +143,12 @@ export class Edge {
       !(user === ANONYMOUS || this.denied.has(user)) || !keys.some((key) => key.startsWith("b/"))
     );
   }
+}
+
+/** Without ages, a replica looks for the receipt of a batch, and then refuses its increments. */
+function withoutBatches(request: ClientRequest): ClientRequest {
+  if (!isWrite(request) || !request.others?.some(({ value }) => incrementIn(value))) return request;
+  return { ...request, writer: request.writer && { ...request.writer, agesMs: undefined } };
 }
 
 function denial(server: string, id: number): ClientReply {

@@ -4,7 +4,7 @@ import { VclockError } from "@vclock/sdk";
 import { hasKey } from "../../src/device/meta.js";
 import type { Device } from "./device.js";
 import { type Edge, tokenOf } from "./edge.js";
-import { COUNTER, fail, KEYS, TTL_MS, type View } from "./history.js";
+import { COUNTERS, fail, KEYS, TTL_MS, type View } from "./history.js";
 import type { Tab } from "./tab.js";
 import type { World } from "./world.js";
 
@@ -104,7 +104,7 @@ export async function readAll(world: World): Promise<View> {
   const { servers, history } = world;
   const found: [string, readonly Version[]][] = [];
   const server = servers.names.find((name) => name !== servers.dead) as string;
-  for (const key of [...KEYS, COUNTER]) {
+  for (const key of [...KEYS, ...COUNTERS]) {
     const read = {
       id: 1,
       key,

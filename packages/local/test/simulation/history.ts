@@ -10,7 +10,7 @@ import {
   ValueTag,
   type Version,
 } from "@vclock/protocol";
-import { isWrite } from "@vclock/protocol/internal";
+import { incrementIn, isWrite, RESERVED_MESSAGE } from "@vclock/protocol/internal";
 import { Violation } from "@vclock/simulation";
 import { integerOf } from "../../src/device/view.js";
 
@@ -18,6 +18,8 @@ export const KEYS: readonly string[] = ["a/1", "a/2", "a/3", "b/1", "b/2"];
 /** No user may write it. */
 export const FORBIDDEN = "a/forbidden";
 export const COUNTER = "a/counter";
+/** The checks use their sum. */
+export const COUNTERS: readonly string[] = [COUNTER, "a/counter2", "a/counter3"];
 /** Increment number n adds 4^n, so a total tells how often it has each. */
 export const INCREMENTS_MAX = 24;
 export const TTL_MS = { short: 20_000, long: 3_600_000, week: 604_800_000 } as const;
@@ -113,7 +115,7 @@ export class History {
     for (const [key, versions] of keys) {
       for (const { dot, value, user } of versions) {
         const made = this.madeOf(value);
-        if (key === COUNTER) total += integerOf(value) ?? 0;
+        if (COUNTERS.includes(key)) total += integerOf(value) ?? 0;
         else if (made?.key !== key) fail("thin air", `${key} has a value that no user wrote`);
         else if ((user ?? made.user) !== made.user)
           fail("author", `${made.name} is stored as ${user}'s`);
@@ -139,6 +141,7 @@ export class History {
     const values = [request, ...(request.others ?? [])].flatMap(
       (each) => ("value" in each && each.value) || [],
     );
+    if (values.some(incrementIn)) this.count("batch");
     const all = values.flatMap((value) => this.madeOf(value) ?? []);
     for (const made of all) made.arrivals++;
     const isSure = !(this.hasLoss || this.hasDoubt || this.hidesReceipts);
@@ -150,12 +153,13 @@ export class History {
         ["bad-request", "too-many-siblings"].includes(reply.code)
       ) {
         const isHopeless =
+          reply.message === RESERVED_MESSAGE ||
           user === "anonymous" ||
           [request, ...(request.others ?? [])].some(({ key }) => key === FORBIDDEN);
         this.hasDoubt ||= isRepeat && !isHopeless && reply.detail !== "id-reused";
         if (!isHopeless && reply.code === "too-many-siblings") this.#refused.add(name);
         this.hasDoubt ||= this.#refused.has(name) && attempts.arrived > 1;
-        this.count("refusal");
+        this.count(reply.message === RESERVED_MESSAGE ? "batch at an older server" : "refusal");
       }
       if (reply.type !== "writeReply" || reply.receipt === undefined) return;
       const receipt = formatDot(reply.receipt.dot);

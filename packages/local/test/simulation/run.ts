@@ -45,6 +45,8 @@ export async function simulateDevices(
   const world = new World(random, servers, canary);
   const { history } = world;
   const edge = new Edge(world);
+  for (const [at, name] of servers.names.entries())
+    if (seed % 3 === 0 && at % 2 === 0) edge.older.add(name);
   history.count(servers instanceof Sites ? "sites" : "cluster");
   history.hidesReceipts =
     !servers.isOne || ["disks", "disasters", "jumps"].some((name) => faults.has(name));

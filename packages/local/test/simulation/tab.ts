@@ -13,7 +13,7 @@ import { contextOf, versionsOf } from "../../src/device/view.js";
 import type { DeviceStorage } from "../../src/storage/storage.js";
 import { Engine } from "../../src/sync/engine.js";
 import {
-  COUNTER,
+  COUNTERS,
   fail,
   FORBIDDEN,
   INCREMENTS_MAX,
@@ -214,7 +214,8 @@ export class Tab {
   async increment(): Promise<void> {
     const { increments } = this.#world.history;
     if (increments.length === INCREMENTS_MAX) return;
-    const stored = await this.#write([{ key: COUNTER, amount: 4 ** increments.length }], []);
+    const key = COUNTERS[increments.length % COUNTERS.length] as string;
+    const stored = await this.#write([{ key, amount: 4 ** increments.length }], []);
     if (stored !== undefined) this.device.increments.push(increments.push({}) - 1);
   }
 

@@ -27,7 +27,14 @@ export const DEVICES = "devices";
 /** Only servers list it: a request for changes with a `window` (SPEC.md R-24). */
 export const STREAMS = "streams";
 
-export type Capability = (typeof CAPABILITIES)[number] | typeof DEVICES | typeof STREAMS;
+/** Only servers list it: increments among the other changes of a push (SPEC.md R-17). */
+export const INCREMENTS = "increments";
+
+export type Capability =
+  | (typeof CAPABILITIES)[number]
+  | typeof DEVICES
+  | typeof INCREMENTS
+  | typeof STREAMS;
 
 /** Whether the other side understands a feature. @param listed may have names of later releases */
 export function supports(listed: readonly string[] | undefined, capability: Capability): boolean {

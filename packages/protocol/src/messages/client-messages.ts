@@ -76,6 +76,11 @@ export interface UpdateRequest {
    * `receipts`.
    */
   readonly writer?: Writer | undefined;
+  /**
+   * With a writer: whether the sender keeps the request, so that replies on its connection can
+   * leave out its keys and values (SPEC.md R-21).
+   */
+  readonly isKept?: boolean | undefined;
 }
 
 /** Names a write, so that a server can recognise a repeat by its receipt (SPEC.md R-17). */
@@ -107,6 +112,27 @@ export interface Receipt {
   readonly print: number;
   /** One for each change; `undefined` for a delete that found nothing, and for an increment. */
   readonly dots: readonly (Dot | undefined)[];
+}
+
+/** Stands for keys whose only version is from a write with `isKept` (SPEC.md R-21). */
+export interface OwnVersions {
+  readonly runs: readonly OwnRun[];
+  /** A hash of the keys and values. */
+  readonly print: number;
+}
+
+/** Successive changes of one write, with successive dots, and the same stamp and TTL. */
+export interface OwnRun {
+  /** The `number` of the write's {@link Writer}. */
+  readonly number: number;
+  /** The position of the first change in the write, from 0. */
+  readonly index: number;
+  readonly count: number;
+  /** Of the first change. */
+  readonly dot: Dot;
+  readonly ttlMs: number | undefined;
+  readonly writtenAtMs: number | undefined;
+  readonly user: string | undefined;
 }
 
 /** An increment to a counter. */
@@ -146,8 +172,9 @@ export interface DeleteRequest {
   readonly returnVersions: boolean;
   /** More keys that change with this one, as with an update. */
   readonly others?: readonly KeyChange[] | undefined;
-  /** As with an update. */
+  /** As with an update, like the next field. */
   readonly writer?: Writer | undefined;
+  readonly isKept?: boolean | undefined;
 }
 
 /** Asks for one page of the keys that start with `prefix`, in the order of their UTF-8 bytes. */
@@ -424,6 +451,8 @@ export interface ChangesReply {
   readonly nodes?: readonly NodeId[] | undefined;
   /** The keys with a counter or a merged value, and the dots of all that it is made of. */
   readonly merged?: readonly (readonly [key: string, dots: readonly Dot[]])[] | undefined;
+  /** More changed keys, which the device has written on this connection. */
+  readonly own?: OwnVersions | undefined;
 }
 
 export interface TraceReply {

@@ -30,6 +30,8 @@ export interface ServerHello {
   readonly user?: string | undefined;
   /** The rate limit of that user, rounded up, if there is one. */
   readonly requestsPerSecond?: number | undefined;
+  /** With a rate limit: how many keys of a write count as one request. Absent: each key counts. */
+  readonly keysPerRequest?: number | undefined;
   /** The names of the features that the sender understands. Only after credentials of version 4. */
   readonly capabilities?: readonly string[] | undefined;
 }

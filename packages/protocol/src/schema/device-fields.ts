@@ -18,6 +18,7 @@ import {
   type Kind,
 } from "./kind.js";
 import { causalContext, dot, node, versionVector } from "./kind-causal.js";
+import { ownVersions } from "./own-versions.js";
 import { packed } from "./packed.js";
 import { record } from "./record.js";
 import { count } from "./shared.js";
@@ -58,9 +59,10 @@ export const ofDevices: Record<
 };
 
 /** The optional fields of its reply. */
-export const forDevices: Record<"timeMs" | "digest" | "nodes" | "merged", object> = {
+export const forDevices: Record<"timeMs" | "digest" | "nodes" | "merged" | "own", object> = {
   timeMs: count,
   digest: count,
   nodes: packed(list(node)),
   merged: packed(list(pair(key, list(dot))), SERVER_SCAN),
+  own: packed(ownVersions, SERVER_SCAN),
 };

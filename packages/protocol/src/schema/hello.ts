@@ -29,7 +29,7 @@ const clientHello: MessageSpec<Omit<ClientHello, "type" | "role" | "capabilities
   optional: { capabilities },
 };
 
-const ofServers = { capabilities, user: name, requestsPerSecond: count };
+const ofServers = { capabilities, user: name, requestsPerSecond: count, keysPerRequest: count };
 
 type PlainHello = Omit<ServerHello, "type" | "role" | "parts" | keyof typeof ofServers>;
 

@@ -6,7 +6,7 @@
 import type { ClientReply, ClientRequest } from "../messages/client-messages.js";
 import { needsReceipts } from "../messages/client-requests.js";
 import { device, forDevices, ofDevices, receipt, writer } from "./device-fields.js";
-import { list } from "./kind.js";
+import { boolean, list } from "./kind.js";
 import { entriesOf, type MessageEntry } from "./message-set.js";
 import type { Denial } from "./denial.js";
 
@@ -15,9 +15,10 @@ type Full<Name extends string> = Readonly<Record<Name, { readonly fields: object
 export function receiptRequests(
   full: Full<"updateFull" | "deleteFull" | "changesFull">,
 ): MessageEntry[] {
+  const optional = { isKept: boolean };
   const table = {
-    updateWithReceipts: { code: 27, fields: { ...full.updateFull.fields, writer } },
-    deleteWithReceipts: { code: 28, fields: { ...full.deleteFull.fields, writer } },
+    updateWithReceipts: { code: 27, fields: { ...full.updateFull.fields, writer }, optional },
+    deleteWithReceipts: { code: 28, fields: { ...full.deleteFull.fields, writer }, optional },
     changesWithReceipts: {
       code: 29,
       fields: { ...full.changesFull.fields, device },

@@ -51,9 +51,9 @@ const write = {
 type PlainRequest =
   | Exclude<ClientRequest, ReadRequest | UpdateRequest | DeleteRequest | ChangesRequest>
   | Omit<ChangesRequest, "unmerged" | "device" | keyof typeof ofDevices>
-  | Omit<DeleteRequest, "others" | "writer">
+  | Omit<DeleteRequest, "others" | "writer" | "isKept">
   | Omit<ReadRequest, "others" | "unmerged" | "page" | "slice">
-  | Omit<UpdateRequest, "ttlMs" | "add" | "others" | "writer">;
+  | Omit<UpdateRequest, "ttlMs" | "add" | "others" | "writer" | "isKept">;
 
 const requests: MessageTable<PlainRequest> = {
   read: { code: 16, fields: { id: count, key, consistency, session, timeoutMs } },
@@ -150,8 +150,8 @@ const keyChange = record<KeyChange>("key change", {
  */
 const fullRequests: {
   readonly readFull: FullSpec<Omit<ReadRequest, "slice">>;
-  readonly updateFull: FullSpec<Omit<UpdateRequest, "writer">>;
-  readonly deleteFull: FullSpec<Omit<DeleteRequest, "writer">>;
+  readonly updateFull: FullSpec<Omit<UpdateRequest, "writer" | "isKept">>;
+  readonly deleteFull: FullSpec<Omit<DeleteRequest, "writer" | "isKept">>;
   readonly changesFull: FullSpec<Omit<ChangesRequest, "device" | keyof typeof ofDevices>>;
 } = {
   updateFull: {

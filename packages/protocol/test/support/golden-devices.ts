@@ -38,6 +38,20 @@ export const goldenDeviceRequests: Readonly<Record<string, Golden<ClientRequest>
     },
     [24, 7, "color", 0, null, 5000, null, null, null, ["slice", pack([2 ** 52, 10, 20])]],
   ],
+  keptDelete: [
+    {
+      ...common,
+      type: "delete",
+      key: "k",
+      context: undefined,
+      consistency: "one",
+      returnVersions: false,
+      others: undefined,
+      writer: { id: "w", number: 3, isRepeat: false, handled: undefined, agesMs: undefined },
+      isKept: true,
+    },
+    [28, 7, "k", null, 0, null, 5000, false, null, ["w", 3, false, null, null], ["isKept", true]],
+  ],
   abridgedChanges: [
     {
       ...common,
@@ -69,7 +83,35 @@ export const goldenDeviceRequests: Readonly<Record<string, Golden<ClientRequest>
   ],
 };
 
+const stamp = { ttlMs: undefined, writtenAtMs: 1000, user: "ann" };
+
 export const goldenDeviceReplies: Readonly<Record<string, Golden<ClientReply>>> = {
+  changesReplyWithOwnVersions: [
+    {
+      type: "changesReply",
+      id: 7,
+      changes: [],
+      next: clock,
+      clock,
+      floor: clock,
+      server: "s1",
+      unmerged: false,
+      receipts: [],
+      own: { runs: [{ number: 3, index: 0, count: 7, dot: dot(a, 2), ...stamp }], print: 9 },
+    },
+    [
+      44,
+      7,
+      [],
+      plainClock,
+      plainClock,
+      plainClock,
+      "s1",
+      false,
+      [],
+      ["own", pack([[[3, 0, 7, a, 2, null, 1000, true, "ann"]], 9])],
+    ],
+  ],
   abridgedChangesReply: [
     {
       type: "changesReply",

@@ -11,7 +11,14 @@ import type { Members } from "../members/members.js";
 import type { Core } from "../state/core.js";
 import type { FullDisk } from "../state/full-disk.js";
 import { Acknowledgements } from "./acknowledgements.js";
-import { changesOf, DELETION, faultOf, isRetry, needsRoom } from "../requests/changes-of.js";
+import {
+  type Change,
+  changesOf,
+  DELETION,
+  faultOf,
+  isRetry,
+  needsRoom,
+} from "../requests/changes-of.js";
 import type { Coordinator } from "./coordinator.js";
 import { acknowledgedBy, storeFull, stuck } from "../requests/replies/failures.js";
 import type { Coordinated, Excess } from "../requests/outcome.js";
@@ -94,8 +101,11 @@ export class Writes {
     const author = authorOf(waiting);
     if (add !== undefined)
       return coordinator.add(key, { add, ttlMs, isRetry: isRetry(request) }, author);
-    if (others !== undefined)
-      return coordinator.coordinateAll(changesOf(core, request), (at) => authorOf(waiting, at));
+    if (others !== undefined) {
+      const changes = this.#changesOf(request);
+      if ("code" in changes) return changes;
+      return coordinator.coordinateAll(changes, (at) => authorOf(waiting, at));
+    }
     const stored = value && storedUpdate(core, key, value, ttlMs);
     return coordinator.coordinate(key, stored, context, author);
   }
@@ -112,8 +122,14 @@ export class Writes {
     const addition =
       add && coordinator.additionTo(request.key, { add, ttlMs, isRetry: isRetry(request) });
     if (addition !== undefined && "code" in addition) return addition;
-    const changes = addition === undefined ? changesOf(core, request) : [addition];
+    const changes = addition === undefined ? this.#changesOf(request) : [addition];
+    if ("code" in changes) return changes;
     return excessOfQuota(core, quota, costOf(core, quota, changes, receipt));
+  }
+
+  #changesOf(request: WriteRequest): readonly Change[] | Excess {
+    const { core, coordinator } = this.#deps;
+    return changesOf(core, request, (key, increment) => coordinator.additionTo(key, increment));
   }
 
   #coordinateOnce(

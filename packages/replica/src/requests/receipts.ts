@@ -17,7 +17,7 @@ import type { Core } from "../state/core.js";
 import { allows, whyNot } from "../state/format-limit.js";
 import { readable } from "../state/salvage.js";
 import { view } from "../values/view.js";
-import { DELETION, isIncrement } from "./changes-of.js";
+import { batchedIncrements, DELETION, isIncrement } from "./changes-of.js";
 import type { Coordinated, Excess } from "./outcome.js";
 import { unhidden } from "./replies/shown.js";
 import { type Author, withStamp } from "./stamping.js";
@@ -84,7 +84,10 @@ export function decide(
   }
   const ttlMs = handled === undefined ? DAY_MS : DEVICE_TTL_MS;
   const value = (distances: readonly number[]): Value => {
-    const plain = receiptValue(number, fingerprint, isIncrement(request) ? [0] : distances);
+    // A device deletes duplicates by these dots. The version of an increment has others in it.
+    const increments = batchedIncrements(request);
+    const named = distances.map((distance, at) => (increments.has(at) ? 0 : distance));
+    const plain = receiptValue(number, fingerprint, isIncrement(request) ? [0] : named);
     const expiring = stored(core, plain, ttlMs);
     // The stamp charges the receipt to its user.
     return author.user === undefined ? expiring : withStamp(core, expiring, [], [], author);

@@ -160,7 +160,7 @@ export class RequestQueue {
     }
     const { request } = waiting;
     const others = writtenKey(request) !== undefined && "others" in request ? request.others : [];
-    if (resumed === undefined) this.#rate.spend(connection, 1 + (others?.length ?? 0));
+    if (resumed === undefined) this.#rate.spendOnWrite(connection, 1 + (others?.length ?? 0));
     this.#inFlight.set(waiting, transmission);
     this.#transmitter.send(connection, transmission, (result) =>
       this.#answered(connection, waiting, result),

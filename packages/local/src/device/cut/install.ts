@@ -150,12 +150,16 @@ function takeReceipts(draft: Draft, pull: Pull, options: InstallOptions, nowMs: 
 function deleteDuplicates(draft: Draft, pull: Pull, receipt: Receipt, atMs: number): void {
   const { number, print, dot, dots } = receipt;
   const first = draft.meta.repeats.find((each) => each.number === number);
-  if (first === undefined || first.print !== print || dotsEqual(first.dot, dot)) return;
+  if (first === undefined || dotsEqual(first.dot, dot)) return;
+  const isSplit = first.dot.node === draft.meta.node;
+  if (!isSplit && first.print !== print) return;
   const written = dots.filter((each) => each !== undefined);
   const duplicates = CausalContext.of(VersionVector.empty, written);
   for (const [key, versions] of pull.overlay.rows) {
     const duplicate = versions.find((each) => duplicates.covers(each.dot));
-    if (duplicate === undefined) continue;
+    // A change of a split batch may have been rejected or discarded since.
+    const isOnly = isSplit && versions.length + draft.row(key).changes.length === 1;
+    if (duplicate === undefined || isOnly) continue;
     const context = CausalContext.empty.add(duplicate.dot);
     edit(draft, [{ key, context, atMs, isCleanup: true }]);
   }

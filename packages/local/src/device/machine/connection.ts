@@ -1,6 +1,13 @@
 /** The requests in flight on one open connection. They time out on silence. @see SPEC.md D-15 */
 import type { ClientReply, ServerHello } from "@vclock/protocol";
-import { DEVICES, type PieceReply, STREAMS, supports } from "@vclock/protocol/internal";
+import {
+  DEVICES,
+  EchoRestorer,
+  INCREMENTS,
+  type PieceReply,
+  STREAMS,
+  supports,
+} from "@vclock/protocol/internal";
 import { failureOfReply } from "../failure.js";
 import { ANONYMOUS, subjectOf } from "../owner.js";
 import type { Owner } from "../meta.js";
@@ -45,6 +52,9 @@ export class Connection {
   readonly isSignedIn: boolean;
   /** Into how many parts the servers divide the keys; 1 in a cluster. */
   readonly parts: number;
+  readonly echo: EchoRestorer = new EchoRestorer();
+  /** Whether the server takes increments together with other changes. */
+  takesBatches: boolean;
   /** Whether a request has succeeded. */
   isUseful = false;
   readonly #core: Core;
@@ -61,6 +71,7 @@ export class Connection {
     this.#heardAtMs = core.nowMs;
     this.hasDevices = supports(hello.capabilities, DEVICES);
     this.hasStreams = supports(hello.capabilities, STREAMS);
+    this.takesBatches = supports(hello.capabilities, INCREMENTS);
     this.user = { subject: subjectOf(token), user: hello.user };
     this.isSignedIn = hello.user === undefined ? token !== undefined : hello.user !== ANONYMOUS;
     this.parts = hello.parts?.count ?? 1;
@@ -90,7 +101,7 @@ export class Connection {
       code: "VC_PROTOCOL_VIOLATION",
       message: `${this.hello.name} broke the protocol`,
     };
-    const reply = decodeReply(body);
+    const reply = this.#decode(body);
     if (reply === undefined) return broken;
     const failure = reply.type === "errorReply" ? failureOfReply(reply) : undefined;
     if (failure?.code === "VC_STOPPED") return failure;
@@ -117,6 +128,12 @@ export class Connection {
       failure ? { type: "error", failure, isNoMember } : { type: "reply", reply, tookMs, bytes },
     );
     return undefined;
+  }
+
+  #decode(body: Uint8Array): ReturnType<typeof decodeReply> {
+    const reply = decodeReply(body);
+    if (reply?.type === "writeReply") return this.echo.acknowledged(reply);
+    return reply?.type === "changesReply" ? this.echo.restore(reply) : reply;
   }
 
   /** @param isFault whether the link has failed, perhaps because a message was too long for it */

@@ -3,15 +3,17 @@
  * @see SPEC.md D-3, D-7
  */
 import type { Receipt, WriteReply } from "@vclock/protocol";
+import { RESERVED_MESSAGE } from "@vclock/protocol/internal";
 import { isFinal } from "../failure.js";
 import { hasFreeChanges } from "../membership/holds.js";
 import { type Meta, timeOf } from "../meta.js";
+import { isBatch } from "../outbox/batch.js";
 import { PUSH_CHANGES_MAX } from "../outbox/check.js";
 import { acknowledged, isInFlight, takeWriter } from "../outbox/outcome.js";
 import { afterRefusal } from "../outbox/endings.js";
-import { inFlight, nextPush, type PushOptions } from "../outbox/push.js";
+import { inFlight, nextPush, type Push, type PushOptions } from "../outbox/push.js";
 import { nextAttempt, type Round } from "../outbox/quota.js";
-import { refused } from "../outbox/refusal.js";
+import { refused, splitBatch } from "../outbox/refusal.js";
 import { unsentMembership } from "../outbox/removals.js";
 import { mayActFor } from "../owner.js";
 import type { Draft, Failure } from "../state.js";
@@ -36,7 +38,8 @@ const UPLOAD_IDLE_MS = 120_000;
 /** A push that is stored, as a frame. */
 interface Sent extends Transmission<WriteReply> {
   readonly meta: Meta;
-  readonly changes: number;
+  readonly push: Push;
+  readonly isBatch: boolean;
   readonly lastSerial: number;
   readonly atMs: number;
   /** Its name, if it is an attempt of a round at the quota. */
@@ -127,7 +130,8 @@ export class Pusher {
     const options = {
       parts: connection.parts,
       bytesMax: this.#transmitter.bytes,
-      changesMax: Math.min(this.#rate.perSecond(connection), PUSH_CHANGES_MAX),
+      changesMax: Math.min(this.#rate.keysPerSecond(connection), PUSH_CHANGES_MAX),
+      takesBatches: connection.takesBatches,
       random: core.config.random(),
     };
     const [id, { wallMs }] = [core.nextId(), core];
@@ -143,7 +147,8 @@ export class Pusher {
         this.#isBusy = false;
         if (round !== undefined) this.#continueRound(round, sent);
         if (sent === undefined || this.#connector.ready !== connection) return;
-        this.#rate.spend(connection, sent.changes + PULLS_PER_PUSH);
+        this.#rate.spendOnWrite(connection, 1 + (sent.push.others?.length ?? 0));
+        this.#rate.spend(connection, PULLS_PER_PUSH);
         this.#send(connection, sent);
       },
     );
@@ -169,15 +174,15 @@ export class Pusher {
     const limits = { parts: options.parts, valueBytesMax: this.#core.config.valueBytesMax };
     const attempt = round && nextAttempt(draft, round, limits);
     const chosen = round && (attempt?.changes ?? []);
-    const encode = (): Uint8Array | undefined => {
-      const push = nextPush(draft, { ...options, chosen });
-      return push && encodeRequest({ ...push, id, timeoutMs: this.#core.config.timeoutMs });
-    };
-    const first = encode();
-    if (first === undefined) return undefined;
+    const { timeoutMs } = this.#core.config;
+    const encode = (push: Push): Uint8Array =>
+      encodeRequest({ ...push, id, timeoutMs, isKept: true });
+    const push = nextPush(draft, { ...options, chosen });
+    if (push === undefined) return undefined;
+    const first = encode(push);
     const isLong = this.#transmitter.needsPieces(connection, first);
     // The last piece may be sent again, so a long push is a repeat from the start.
-    const frame = (isLong && encode()) || first;
+    const frame = isLong ? encode(nextPush(draft, options) as Push) : first;
     const changes = inFlight(draft);
     const lastSerial = changes.at(-1)?.serial ?? 0;
     return {
@@ -185,7 +190,8 @@ export class Pusher {
       frame,
       reply: "writeReply",
       meta: draft.meta,
-      changes: changes.length,
+      push,
+      isBatch: isBatch(changes),
       lastSerial,
       atMs: options.nowMs,
       attempt: attempt?.name,
@@ -197,6 +203,7 @@ export class Pusher {
     this.#upload = sent.isLong ? sent : undefined;
     this.#pieceAtMs = timeOf(this.#core.meta, this.#core.wallMs);
     this.#isBusy = true;
+    connection.echo.sending(sent.push);
     this.#transmitter.send(connection, sent, (result) => this.#answered(connection, sent, result));
   }
 
@@ -222,7 +229,8 @@ export class Pusher {
     this.#backoff.reset();
   }
 
-  #failed(connection: Connection, { meta, lastSerial, atMs }: Sent, failure: Failure): void {
+  #failed(connection: Connection, sent: Sent, failure: Failure): void {
+    const { meta, lastSerial, atMs } = sent;
     const core = this.#core;
     const { code, detail } = failure;
     const isDenied = detail === "no-permission";
@@ -235,6 +243,10 @@ export class Pusher {
     } else if (isDenied && lastSerial > this.#askedAfter) {
       this.#askedAfter = core.meta.serial;
       this.#connector.askToken();
+    } else if (sent.isBatch && failure.message.includes(RESERVED_MESSAGE)) {
+      // The server is older, or has passed the push on to an older one.
+      connection.takesBatches = false;
+      core.store((draft) => splitBatch(draft, meta, failure, atMs));
     } else if (isDenied || isFinal(failure)) {
       core.store((draft) => {
         const changes = [...inFlight(draft), ...unsentMembership(draft)];

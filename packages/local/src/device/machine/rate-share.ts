@@ -1,4 +1,5 @@
 /** Keeps requests within a share of the user's rate limit. @see SPEC.md D-15 */
+import { costOfWrite } from "@vclock/protocol/internal";
 import type { Connection } from "./connection.js";
 import type { Core } from "./core.js";
 
@@ -21,13 +22,21 @@ export class RateShare {
     return this.#core.isDue(this.#paidAtMs);
   }
 
-  perSecond({ hello }: Connection): number {
-    return this.#share * (hello.requestsPerSecond ?? Infinity);
+  /** How many keys can be written in a second. */
+  keysPerSecond(connection: Connection): number {
+    return this.#perSecond(connection) * (connection.hello.keysPerRequest ?? 1);
   }
 
-  /** @param requests servers count each key of a write as one */
+  spendOnWrite(connection: Connection, keys: number): void {
+    this.spend(connection, costOfWrite(keys, connection.hello.keysPerRequest));
+  }
+
   spend(connection: Connection, requests: number): void {
-    const costMs = (1_000 * requests) / this.perSecond(connection);
+    const costMs = (1_000 * requests) / this.#perSecond(connection);
     this.#paidAtMs = Math.max(this.#paidAtMs, this.#core.nowMs - BURST_MS) + costMs;
+  }
+
+  #perSecond({ hello }: Connection): number {
+    return this.#share * (hello.requestsPerSecond ?? Infinity);
   }
 }

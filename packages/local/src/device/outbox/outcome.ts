@@ -44,18 +44,20 @@ export function isInFlight(meta: Meta, { writer, push, resets }: Sending): boole
 
 /** Takes a receipt from a reply or a pull. Only the first one for the push in flight counts. */
 export function confirm(draft: Draft, { dots, ...receipt }: Receipt, parts: number): void {
-  const { push, flight, repeats, confirmed, ahead } = draft.meta;
+  const { push, flight, confirmed, ahead } = draft.meta;
   const changes = receipt.number === push ? inFlight(draft) : [];
   const [first] = changes;
   if (first === undefined || first.receipt !== undefined) return;
   const { dot } = receipt;
-  // The version that an increment makes comes just before its receipt.
-  const ofCounter = { ...dot, counter: dot.counter - 1 };
-  for (const [at, change] of changes.entries())
-    draft.setChange(change, {
-      receipt: dot,
-      dot: change.amount === undefined ? dots[at] : ofCounter,
-    });
+  // A receipt has no dot for an increment, whose version comes just before the next dot. Counting
+  // from the end also skips the lead of a batch.
+  let next = dot;
+  for (const [back, change] of [...changes].reverse().entries()) {
+    const before = { ...next, counter: next.counter - 1 };
+    const own = change.amount === undefined ? dots.at(-1 - back) : before;
+    draft.setChange(change, { receipt: dot, dot: own });
+    next = own ?? next;
+  }
   afterConfirmation(draft, changes);
   const part = partOf(first.key, parts);
   draft.setMeta({
@@ -63,8 +65,13 @@ export function confirm(draft: Draft, { dots, ...receipt }: Receipt, parts: numb
     ahead: [...ahead.filter((each) => each.part !== part), { part, dot }],
   });
   // The servers themselves count a duplicate of an increment only once.
-  if (flight === "repeat" && first.amount === undefined)
-    draft.setMeta({ repeats: [...repeats, receipt].slice(-REPEATS_MAX) });
+  if (flight === "repeat" && changes.some(({ amount }) => amount === undefined))
+    noteRepeat(draft, receipt);
+}
+
+/** From now on, any other receipt with this number shows duplicates. */
+export function noteRepeat(draft: Draft, receipt: Omit<Receipt, "dots">): void {
+  draft.setMeta({ repeats: [...draft.meta.repeats, receipt].slice(-REPEATS_MAX) });
 }
 
 /** A majority of the servers has the push. */

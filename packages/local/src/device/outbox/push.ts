@@ -14,6 +14,7 @@ import { freeGroups, heldChanges } from "../membership/holds.js";
 import { type Meta, sessionOf } from "../meta.js";
 import type { Change, Draft } from "../state.js";
 import { dotsOf, withRealDots } from "../view.js";
+import { markBatch, spelledOut } from "./batch.js";
 import { bytesOf, CONTEXT_BYTES } from "./check.js";
 import { goesAlone, goesFirst, unsentMembership } from "./removals.js";
 
@@ -37,6 +38,8 @@ export interface PushOptions {
   /** A push exceeds this size only if its first group does. */
   readonly bytesMax: number;
   readonly changesMax: number;
+  /** Whether the server takes increments together with other changes. */
+  readonly takesBatches?: boolean;
   /** What to send instead of the oldest changes, while these wait for room in the user's quota. */
   readonly chosen?: readonly Change[] | undefined;
   readonly nowMs: number;
@@ -51,11 +54,12 @@ export function nextPush(draft: Draft, options: PushOptions): Push | undefined {
     if (chosen.length === 0) return undefined;
     const push = nextNumber(draft.meta, chosen, options);
     for (const change of chosen) draft.setChange(change, { push });
+    markBatch(draft, chosen, push);
     draft.setMeta({ push, flight: "first" });
   } else if (draft.meta.flight === "first") {
     draft.setMeta({ flight: "repeat" });
   }
-  return requestOf(draft, inFlight(draft), options);
+  return requestOf(draft, spelledOut(inFlight(draft)), options);
 }
 
 export function inFlight(draft: Draft): readonly Change[] {
@@ -88,15 +92,17 @@ function choose(draft: Draft, options: PushOptions): readonly Change[] {
  * The oldest groups that one request can have. A later change of the same key waits for the dot of
  * the earlier one.
  */
-function oldest(draft: Draft, { parts, bytesMax, changesMax }: PushOptions): readonly Change[] {
+function oldest(draft: Draft, options: PushOptions): readonly Change[] {
+  const { parts, bytesMax, changesMax, takesBatches } = options;
   const chosen = new Map<string, Change>();
   let first: Change | undefined;
   let bytes = 0;
   let groups = 0;
   let part = 0;
   let overtakes = draft.base.unsent.size > IN_ORDER_MAX ? OVERTAKEN_MAX : 0;
-  const fits = ({ key, amount }: Change): boolean =>
-    amount === undefined && !chosen.has(key) && partOf(key, parts) === part;
+  const fits = ({ key }: Change): boolean => !chosen.has(key) && partOf(key, parts) === part;
+  const needsOwnPush = (change: Change): boolean =>
+    goesAlone(change) || (change.amount !== undefined && (!takesBatches || !!change.isRetry));
   for (const group of freeGroups(draft)) {
     if (first === undefined) {
       first = group[0];
@@ -104,11 +110,12 @@ function oldest(draft: Draft, { parts, bytesMax, changesMax }: PushOptions): rea
     }
     if (partOf(group[0].key, parts) !== part && (overtakes -= group.length) >= 0) continue;
     bytes += bytesOf(group) + CONTEXT_BYTES * group.length;
-    const hasRoom = bytes <= bytesMax && chosen.size + group.length <= changesMax;
-    const isAlone = group.some(goesAlone);
+    const leads = first.amount === undefined ? 0 : 1;
+    const hasRoom = bytes <= bytesMax && leads + chosen.size + group.length <= changesMax;
+    const isAlone = group.some(needsOwnPush);
     if (groups > 0 && (isAlone || !(hasRoom && group.every(fits)))) break;
     for (const change of group) chosen.set(change.key, change);
-    if (++groups === draft.meta.groupsMax || isAlone || first.amount !== undefined) break;
+    if (++groups === draft.meta.groupsMax || isAlone) break;
   }
   return [...chosen.values()];
 }

@@ -5,7 +5,15 @@ import { localDot } from "../meta.js";
 import { type Change, type Draft, type Failure, groupsOf } from "../state.js";
 import { discardUnwanted } from "./discard.js";
 import { mayDrop, replace } from "./edit.js";
-import { isInFlight, reject, rejectUnsent, type Sending, settle, unsend } from "./outcome.js";
+import {
+  isInFlight,
+  noteRepeat,
+  reject,
+  rejectUnsent,
+  type Sending,
+  settle,
+  unsend,
+} from "./outcome.js";
 import { inFlight } from "./push.js";
 import { isRemoval, isRestriction } from "./removals.js";
 import { isLibraryWriteBack } from "./write-back.js";
@@ -50,6 +58,17 @@ export function refused(
   if (!isAlone || hasShrunk || dropIfReplaced(draft, group)) return undefined;
   for (const change of group) draft.setChange(change, { quotaError: error });
   return first.serial;
+}
+
+/**
+ * An older server has refused a batch, so its changes are sent again in other pushes. A server that
+ * was cut off may have applied it all the same. A receipt with a local dot stands for those pushes.
+ */
+export function splitBatch(draft: Draft, sent: Sending, error: Failure, sentAtMs: number): void {
+  const [first] = isInFlight(draft.meta, sent) ? inFlight(draft) : [];
+  if (first !== undefined && first.receipt === undefined)
+    noteRepeat(draft, { number: sent.push, print: 0, dot: localDot(draft.meta, first) });
+  refused(draft, sent, error, sentAtMs);
 }
 
 function rejectGroup(draft: Draft, group: readonly Change[], error: Failure): void {

@@ -2,6 +2,7 @@
  * Which changes of a key in a space are valid, and which role each needs.
  * @see SPEC.md A-2, A-3, A-9, A-10
  */
+import { incrementIn } from "../../devices/batches.js";
 import type { WriteRequest } from "../../messages/client-requests.js";
 import type { KeyChange } from "../../messages/client-messages.js";
 import {
@@ -41,7 +42,11 @@ export function changesOf(request: WriteRequest): readonly Change[] {
   const update = request.type === "update" ? request : undefined;
   const isIncrement = update?.add !== undefined;
   const value = isIncrement ? undefined : update?.value;
-  return [{ key, value, context, ttlMs: update?.ttlMs, isIncrement }, ...others];
+  return [{ key, value, context, ttlMs: update?.ttlMs, isIncrement }, ...others.map(asChange)];
+}
+
+function asChange(change: KeyChange): Change {
+  return incrementIn(change.value) ? { ...change, value: undefined, isIncrement: true } : change;
 }
 
 export function isLeaving({ key, value }: KeyChange, user: string): boolean {

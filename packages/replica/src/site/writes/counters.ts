@@ -9,6 +9,7 @@
  */
 import { type Dot, formatDot } from "@vclock/clock";
 import type { LogChange } from "@vclock/protocol";
+import type { Change } from "../../requests/changes-of.js";
 import { foldSiblings } from "../../requests/fold-siblings.js";
 import type { Excess } from "../../requests/outcome.js";
 import { contextOf, type Increment, nextPart } from "../../requests/stored.js";
@@ -37,7 +38,7 @@ export function additionTo(
   key: string,
   before: Container,
   increment: Increment,
-): LogChange | Excess {
+): Change | Excess {
   const { node } = core.state.identity;
   const kept = { newest: core.tuning.newAdditionsMax, afterMark: 0, before: 0, seen: new Map() };
   const next = nextPart(core, before, increment, { node, isMine: () => false, kept });

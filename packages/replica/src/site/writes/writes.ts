@@ -14,7 +14,14 @@ import {
 import { receiptKeyIn, type WriteRequest } from "@vclock/protocol/internal";
 import { assert } from "../../assert.js";
 import { nameOfNode } from "../../config.js";
-import { changesOf, faultOf, isRetry, keepsTtl, needsRoom } from "../../requests/changes-of.js";
+import {
+  batchedIncrements,
+  changesOf,
+  faultOf,
+  isRetry,
+  keepsTtl,
+  needsRoom,
+} from "../../requests/changes-of.js";
 import { storeFull } from "../../requests/replies/failures.js";
 import { roomFor } from "../../requests/limits.js";
 import type { Coordinated, Excess, Failure } from "../../requests/outcome.js";
@@ -176,6 +183,8 @@ export class SiteWrites implements Publisher {
           ? coordinatedOf(request, outcome.slice(at, (at += changes.length)))
           : coordinatedOnce(request, outcome);
       if (request.add !== undefined) counters.add(request.key);
+      for (const position of batchedIncrements(request).keys())
+        counters.add((changes[position] as LogChange).key);
       if (coordinated === undefined && !waiting.done) this.#table.park(waiting, this.#waitForLog);
       return coordinated === undefined ? [] : [[waiting, coordinated] as const];
     });
@@ -266,16 +275,26 @@ export class SiteWrites implements Publisher {
       const change = additionTo(this.#core, key, before, increment);
       return "code" in change ? change : { changes: [change], containers: [before], found: [true] };
     }
-    const changes = changesOf(this.#core, request);
+    const increments = batchedIncrements(request);
+    const changes = changesOf(this.#core, request, (name, increment) =>
+      additionTo(this.#core, name, state.container(name), increment),
+    );
+    if ("code" in changes) return changes;
     const containers = changes.map((change) => state.container(change.key));
     const folds: LogChange[] = [];
     const found: boolean[] = [];
     for (const [at, change] of changes.entries()) {
       const { key: name, value, context } = change;
       const before = containers[at] ?? [];
+      if (increments.has(at)) {
+        if (this.batcher.inFlight.updatesOf(name) >= INCREMENTS_MAX) return "crowded";
+        found.push(true);
+        continue;
+      }
       if (this.batcher.inFlight.mayCrowdOut(change, before, tuning)) return "crowded";
       const supersedes = dotsSeen(before, context ?? state.open.clock);
-      found.push(value !== undefined || supersedes.length > 0);
+      // A device counts back from the receipt to its increments, so that must name all other dots.
+      found.push(value !== undefined || supersedes.length > 0 || increments.size > 0);
       const room = value && roomFor(this.#core, name, before, supersedes, value);
       if (room === undefined) continue;
       if ("code" in room)
