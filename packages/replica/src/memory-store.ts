@@ -7,12 +7,15 @@
  */
 import { assert } from "./assert.js";
 import { compareBytes } from "./bytes/compare-bytes.js";
+import { firstNotBelow } from "./bytes/first-not-below.js";
+import { keptBytes } from "./bytes/shared-bytes.js";
 import { StoreReadError, StoreWriteError } from "./errors.js";
-import { firstWhere } from "./first-where.js";
 import type { Batch, Range, Store } from "./store.js";
 
 /** A longer chunk is split. */
 const CHUNK_PAIRS_MAX = 512;
+/** V8 gives a longer array a buffer outside its heap, which is slow to allocate. */
+const HEAP_BYTES_MAX = 64;
 
 interface Chunk {
   readonly keys: Uint8Array[];
@@ -47,7 +50,7 @@ export class MemoryStore implements Store {
   get(key: Uint8Array): Uint8Array | undefined {
     this.#assertReadable();
     const { chunk, at, isThere } = this.#seek(key);
-    return isThere ? chunk?.values[at]?.slice() : undefined;
+    return isThere ? copyOf(chunk?.values[at] as Uint8Array) : undefined;
   }
 
   *range({ from, to }: Range): Generator<readonly [key: Uint8Array, value: Uint8Array], void> {
@@ -58,7 +61,7 @@ export class MemoryStore implements Store {
       for (; at < chunk.keys.length; at++) {
         const key = chunk.keys[at] as Uint8Array;
         if (compareBytes(key, to) >= 0) return;
-        yield [key.slice(), (chunk.values[at] as Uint8Array).slice()];
+        yield [copyOf(key), copyOf(chunk.values[at] as Uint8Array)];
         assert(generation === this.#generation, () => "a store was written during an iteration");
       }
       at = 0;
@@ -128,22 +131,28 @@ export class MemoryStore implements Store {
 
   /** Where a key is, or would be inserted. There is no chunk in an empty store. */
   #seek(key: Uint8Array) {
-    const chunkAt = Math.max(0, this.#chunkFor(key));
+    const chunkAt = this.#chunkFor(key);
     const chunk = this.#chunks[chunkAt];
-    const at = firstWhere(chunk?.keys ?? [], (each) => compareBytes(each, key) >= 0);
+    const at = firstNotBelow(chunk?.keys ?? [], (each) => each, key);
     const found = chunk?.keys[at];
     return { chunk, chunkAt, at, isThere: found !== undefined && compareBytes(found, key) === 0 };
   }
 
-  /**
-   * The only chunk that can have the key: the last whose first key is not above it. -1 if there is
-   * none.
-   */
+  /** The only chunk that can have the key: the last whose first key is not above it, or else 0. */
   #chunkFor(key: Uint8Array): number {
-    return firstWhere(this.#chunks, ({ keys }) => compareBytes(keys[0] as Uint8Array, key) > 0) - 1;
+    const at = firstNotBelow(this.#chunks, ({ keys }) => keys[0] as Uint8Array, key);
+    const first = this.#chunks[at]?.keys[0];
+    return first !== undefined && compareBytes(first, key) === 0 ? at : Math.max(0, at - 1);
   }
 
   #assertReadable(): void {
     if (this.#closed) throw new StoreReadError("the store is closed");
   }
+}
+
+function copyOf(bytes: Uint8Array): Uint8Array {
+  if (bytes.length <= HEAP_BYTES_MAX) return bytes.slice();
+  const copy = keptBytes(bytes.length);
+  copy.set(bytes);
+  return copy;
 }
