@@ -118,7 +118,7 @@ export default class Serve extends VcCommand {
       description:
         "write no data in a format newer than N, so that you can undo an upgrade; vc status shows the number",
     }),
-    "no-compression": toggle("do not compress messages to and from devices", SECURITY),
+    "no-compression": toggle("do not compress the changes that devices download", SECURITY),
     "max-clients": limitFlag("client connections [default: 8192]"),
     "max-watches": limitFlag(
       "watches; a user's first 8 always find room [default: a quarter of --max-requests]",

@@ -128,7 +128,7 @@ export interface ServerOptions {
    * upgrade. Features that need a newer format stay off, at the other members too.
    */
   readonly holdFormat?: number;
-  /** Whether long messages to and from devices are compressed. Default `true`. */
+  /** Whether long pages of changes for devices are compressed. Default `true`. */
   readonly compression?: boolean;
   /**
    * Makes this server a worker of a site. It needs the package `@vclock/nats`, and is its only

@@ -69,6 +69,12 @@ describe("a compressed reply", () => {
     expectRoundTrip({ ...replyOf([...changes, { key: "gone", versions: [] }]), merged });
   });
 
+  it("has these bytes", () => {
+    expect(Buffer.from(bodyOf([stored()])).toString("hex")).toMatchInlineSnapshot(
+      `"9330992c0790909090a27331c09091923fc43f9d91a473317e6191a76170703a616e6e92000292a3612f31a13292010192000092010192cb427a3185c50010000192000092c0c092010192c40101c4010290"`,
+    );
+  });
+
   it("has a section for each space, and for each other prefix", () => {
     const groups = [
       ["s/{app:ann/1}/a", "s/{app:ann/1}+presence/a", "s/{app:ann/1}/b"],
