@@ -20,13 +20,17 @@ import { isSame } from "./shared-frames.js";
 
 /** Fewer bytes are not worth the time. */
 const BYTES_MIN = 512;
+/** About what the dot and the stamp of a key take. */
+const KEY_OVERHEAD_BYTES = 64;
 /** Of a section that is several times as long, a sample of this size is deflated first. */
 const SAMPLE_BYTES = 2_048;
 /** A sample that keeps more of its size is taken for compressed or encrypted data. */
 const SAMPLE_RATIO_MAX = 0.95;
 /** The most that one turn of the event loop deflates. Further sections are sent as columns only. */
 const TURN_BYTES_MAX = 2 << 20;
-/** Higher levels take twice the time, and save a tenth. */
+/** Starting a compressor takes as long as deflating this much. */
+const CALL_BYTES = 4_096;
+/** The default level takes three times as long, and saves only a tenth. */
 const OPTIONS = { level: 2 };
 
 export class Compressor {
@@ -36,7 +40,7 @@ export class Compressor {
 
   /** @returns the whole frame, or `undefined` if the reply is to be sent as it is */
   encode(request: ChangesRequest, reply: ChangesReply): Uint8Array | undefined {
-    const bytes = bytesOfReply(reply);
+    const bytes = bytesOfReply(reply) + KEY_OVERHEAD_BYTES * reply.changes.length;
     if (bytes < BYTES_MIN || bytes > INFLATED_BYTES_MAX) return undefined;
     const sections = sectionsOf(reply, prefixesOf(request));
     if (this.#last === undefined) setImmediate(() => this.#endTurn());
@@ -48,6 +52,7 @@ export class Compressor {
 
   #deflate(bytes: Uint8Array): Uint8Array | undefined {
     if (bytes.length < BYTES_MIN || this.#turnBytes >= TURN_BYTES_MAX) return undefined;
+    this.#turnBytes += CALL_BYTES;
     if (bytes.length > 4 * SAMPLE_BYTES && looksRandom(bytes)) return undefined;
     this.#turnBytes += bytes.length;
     return deflateRawSync(bytes, OPTIONS);

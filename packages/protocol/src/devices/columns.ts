@@ -46,7 +46,9 @@ export interface Columns {
   readonly userAt: readonly (number | undefined)[];
   readonly ttlsMs: readonly (number | undefined)[];
   readonly tags: readonly number[];
-  readonly values: readonly Uint8Array[];
+  readonly sizes: readonly number[];
+  /** The bytes of all values, one after the other. */
+  readonly values: Uint8Array;
   readonly merged: Section["merged"];
 }
 
@@ -65,7 +67,8 @@ export const columns: Kind<Columns> = record<Columns>("columns", {
   userAt: list(optional(count)),
   ttlsMs: list(optional(count)),
   tags: list(integer(0, 255)),
-  values: list(binary),
+  sizes: list(count),
+  values: binary,
   merged: list(pair(key, list(dot))),
 });
 
@@ -94,6 +97,13 @@ export function toColumns({ changes, merged }: Section): Columns {
   const userAt = versions.map(({ user }) =>
     user === undefined ? undefined : positionIn(users, user),
   );
+  const sizes = versions.map(({ value }) => value.bytes.length);
+  const values = new Uint8Array(sizes.reduce((sum, size) => sum + size, 0));
+  let end = 0;
+  for (const { value } of versions) {
+    values.set(value.bytes, end);
+    end += value.bytes.length;
+  }
   return {
     nodes: [...nodes.keys()],
     users: [...users.keys()],
@@ -106,7 +116,8 @@ export function toColumns({ changes, merged }: Section): Columns {
     userAt,
     ttlsMs: versions.map(({ ttlMs }) => ttlMs),
     tags: versions.map(({ value }) => value.tag),
-    values: versions.map(({ value }) => value.bytes),
+    sizes,
+    values,
     merged,
   };
 }
@@ -148,11 +159,14 @@ export function changesOf(given: Columns): ChangedKey[] {
 }
 
 function versionsOf(given: Columns): Version[] {
-  const { nodeAt, counterSteps, timeSteps, userAt, ttlsMs, tags, values } = given;
-  checkLengths(values.length, [nodeAt, counterSteps, timeSteps, userAt, ttlsMs, tags]);
+  const { nodeAt, counterSteps, timeSteps, userAt, ttlsMs, tags, sizes, values } = given;
+  checkLengths(sizes.length, [nodeAt, counterSteps, timeSteps, userAt, ttlsMs, tags]);
   let lastCounter = 0;
   let lastTimeMs = 0;
-  return values.map((bytes, at) => {
+  let end = 0;
+  const versions = sizes.map((size, at) => {
+    const bytes = values.slice(end, end + size);
+    end += size;
     lastCounter = counter.decode(lastCounter + (counterSteps[at] as number));
     const version: Version & { writtenAtMs?: number; user?: string } = {
       dot: { node: node.decode(given.nodes[nodeAt[at] as number]), counter: lastCounter },
@@ -166,6 +180,8 @@ function versionsOf(given: Columns): Version[] {
     if (userAt[at] !== undefined) version.user = name.decode(given.users[userAt[at]]);
     return version;
   });
+  if (end !== values.length) throw new Mismatch(`${end} bytes`, values);
+  return versions;
 }
 
 function checkLengths(length: number, arrays: readonly (readonly unknown[])[]): void {

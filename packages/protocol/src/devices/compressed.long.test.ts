@@ -71,7 +71,7 @@ describe("a compressed reply", () => {
 
   it("has these bytes", () => {
     expect(Buffer.from(bodyOf([stored()])).toString("hex")).toMatchInlineSnapshot(
-      `"9330992c0790909090a27331c09091923fc43f9d91a473317e6191a76170703a616e6e92000292a3612f31a13292010192000092010192cb427a3185c50010000192000092c0c092010192c40101c4010290"`,
+      `"9330992c0790909090a27331c09091923fc43f9e91a473317e6191a76170703a616e6e92000292a3612f31a13292010192000092010192cb427a3185c50010000192000092c0c0920101920101c402010290"`,
     );
   });
 
@@ -134,7 +134,7 @@ describe("a device", () => {
     ["an unknown user", stored({ userAt: [0, 1] })],
     ["the counter 0", stored({ counterSteps: [1, -1] })],
     ["a negative time", stored({ timeSteps: [1, -2] })],
-    ["a missing value", stored({ values: [] })],
+    ["a missing value", stored({ values: Uint8Array.of(1) })],
     ["a missing time", stored({ timeSteps: [1] })],
     ["a value too many", stored({ siblings: [1, 0] })],
   ])("rejects a section with %s", (_, section) => {
