@@ -13,6 +13,7 @@ import { Puller } from "../../src/device/machine/puller.js";
 import type { Change, Lost } from "../../src/device/state.js";
 import {
   checkBackup,
+  checkBatch,
   checkComeBack,
   checkDeadServer,
   checkGap,
@@ -191,6 +192,20 @@ export const CANARIES: readonly (readonly [
           if (last && context) draft.setChange(last, { context });
         }
       },
+    },
+  ],
+  [
+    "D-3",
+    "the duplicates of a batch that an older server has refused stay",
+    "false conflict",
+    5,
+    {
+      step: (draft) => {
+        const { repeats, node } = draft.meta;
+        const kept = repeats.filter(({ dot }) => dot.node !== node);
+        if (kept.length < repeats.length) draft.setMeta({ repeats: kept });
+      },
+      scene: checkBatch,
     },
   ],
   [

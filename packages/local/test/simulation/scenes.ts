@@ -172,6 +172,44 @@ export async function checkRepeat(
   history.checkEnd(await readAll(world));
 }
 
+/** A server applies a batch and fails, with or without a majority. The other servers are older. */
+export async function checkBatch(
+  world: World,
+  edge: Edge,
+  devices: readonly Device[],
+): Promise<void> {
+  const { servers, history, random } = world;
+  const { link, tabs } = devices[0] as Device;
+  const [tab] = tabs as [Tab];
+  if (servers.names.length < 3 || servers.parts > 1 || tabs.length > 1 || !history.isExact) return;
+  edge.older.clear();
+  link.disconnect();
+  await tab.replace(KEY);
+  await drain(world, edge, devices);
+  for (const name of servers.names) if (name !== link.server) edge.older.add(name);
+  // The first change travels alone.
+  await tab.replace("a/2");
+  if (random.chance(0.5)) await tab.increment();
+  await tab.replace(KEY);
+  await tab.increment();
+  const made = history.edits.at(-1) as Made;
+  await world.run(1_000, () => tab.engine.state.unsent.size === 0);
+  servers.hasFailed = true;
+  if (random.chance(0.7)) servers.isolate(link.server);
+  await world.run(1_000, () => made.arrivals > 0);
+  link.state = "silent";
+  await world.run(500);
+  link.disconnect();
+  link.state = "up";
+  link.unreachable = link.server;
+  await world.run(random.pick([300, 10_000]));
+  link.unreachable = undefined;
+  servers.repair();
+  await world.run(3_000);
+  await drain(world, edge, devices);
+  history.checkEnd(await readAll(world));
+}
+
 /** After the servers go back, `resend` brings an edit back, without a conflict. */
 export async function checkResend(
   world: World,
@@ -262,4 +300,5 @@ export const SCENES: readonly Scene[] = [
   checkBackup,
   checkGap,
   checkRepeat,
+  checkBatch,
 ];
