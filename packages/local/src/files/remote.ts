@@ -2,7 +2,8 @@
  * The requests about one file. Each sees what the earlier ones have seen, and what the copy has.
  */
 import { CausalContext, VersionVector } from "@vclock/clock";
-import { packValue, type ReadRequest, type Value, ValueTag } from "@vclock/protocol";
+import { type KeyChange, packValue, type ReadRequest, type Value, ValueTag } from "@vclock/protocol";
+import { fingerprintOfValue } from "@vclock/protocol/internal";
 import { decodeVersion } from "@vclock/sdk";
 import {
   type ChannelRequest,
@@ -24,6 +25,8 @@ const WRITE = {
   returnVersions: false,
   context: undefined,
 } as const;
+
+type Update = KeyChange & { readonly value: Value };
 
 export const DAMAGED = {
   code: "VC_INVALID_VALUE",
@@ -60,13 +63,29 @@ export class RemoteFile {
     await this.#request({ type: "update", ...WRITE, key, value }, { resumeAs: key, onSent });
   }
 
-  /** The write has an empty context, so it cannot replace the mark of a delete. */
   async writeIndex(fingerprints: readonly number[], resentAtMs: number | undefined): Promise<void> {
-    const context = CausalContext.empty;
-    const index = { key: indexKey(this.#file), value: packed(fingerprints), context };
-    const again = { key: againKey(this.#file), context, ttlMs: DELETED_MS };
-    const others = resentAtMs === undefined ? undefined : [{ ...again, value: packed(resentAtMs) }];
+    const [index, ...rest] = this.#indexChanges(fingerprints, resentAtMs);
+    const others = rest.length === 0 ? undefined : rest;
     await this.#request({ type: "update", ...WRITE, ...index, others });
+  }
+
+  /** Writes the only chunk of a file, and its index, in one atomic request. */
+  async writeWhole(value: Value, resentAtMs: number | undefined): Promise<void> {
+    const key = chunkKey(this.#file, 0);
+    const others = this.#indexChanges([fingerprintOfValue(value)], resentAtMs);
+    await this.#request({ type: "update", ...WRITE, key, value, others }, { resumeAs: this.#file.key });
+  }
+
+  /** They have an empty context, so they cannot replace the mark of a delete. */
+  #indexChanges(
+    fingerprints: readonly number[],
+    resentAtMs: number | undefined,
+  ): [Update, ...Update[]] {
+    const context = CausalContext.empty;
+    const index = { key: indexKey(this.#file), context, ttlMs: undefined };
+    const again = { key: againKey(this.#file), context, ttlMs: DELETED_MS };
+    const others = resentAtMs === undefined ? [] : [{ ...again, value: packed(resentAtMs) }];
+    return [{ ...index, value: packed(fingerprints) }, ...others];
   }
 
   /** Whether the file is complete, and was not uploaded again after this time. */

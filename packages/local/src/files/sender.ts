@@ -11,7 +11,7 @@ import {
 import type { FileRef } from "./api.js";
 import type { FileCache } from "./file-cache.js";
 import { CHUNK_BYTES } from "./layout.js";
-import { DAMAGED, RemoteFile } from "./remote.js";
+import { chunkOf, DAMAGED, RemoteFile } from "./remote.js";
 import { writeChunks } from "./write-chunks.js";
 
 const EVICTED: Failure = { code: DAMAGED.code, message: "This device has lost the file's content" };
@@ -57,21 +57,48 @@ export class Sender {
     const blob = (await early) ?? (await this.#cache.read(file));
     if (blob === undefined) throw new FailureError(EVICTED);
 
-    const earlierBytes = job.resets === attempt.resets ? (job.sent ?? 0) : 0;
-    const progressed = (sentBytes: number): Promise<boolean> => attempt.progressed(job, sentBytes);
-    const fingerprints = await writeChunks(remote, blob, earlierBytes, progressed);
-    if (fingerprints === undefined) return { type: "interrupted" };
-
-    // The session covers only the chunks of this attempt. A restore may have lost earlier ones.
-    const earlier = fingerprints.slice(0, Math.ceil(earlierBytes / CHUNK_BYTES));
-    const missing = await remote.firstMissing(earlier);
-    if (missing !== undefined) {
-      await attempt.progressed(job, missing * CHUNK_BYTES);
-      return { type: "interrupted" };
-    }
-    if (index === "absent") await remote.writeIndex(fingerprints, job.resentAtMs);
+    const isAbsent = index === "absent";
+    const isShort = isAbsent && !job.sent && file.size > 0 && file.size <= CHUNK_BYTES;
+    const isWritten = await (isShort
+      ? writeShort(job, remote, attempt, blob)
+      : writeLong(job, remote, attempt, blob, isAbsent));
+    if (!isWritten) return { type: "interrupted" };
     return { type: (await remote.index()) === "deleted" ? "deleted" : "done" };
   }
+}
+
+/** @returns whether the file is complete */
+async function writeShort(
+  job: FileJob,
+  remote: RemoteFile,
+  attempt: Attempt,
+  blob: Blob,
+): Promise<boolean> {
+  const value = await chunkOf(blob, 0);
+  if (!(await attempt.progressed(job, 0))) return false;
+  await remote.writeWhole(value, job.resentAtMs);
+  return true;
+}
+
+/** @returns whether the file is complete */
+async function writeLong(
+  job: FileJob,
+  remote: RemoteFile,
+  attempt: Attempt,
+  blob: Blob,
+  needsIndex: boolean,
+): Promise<boolean> {
+  const earlierBytes = job.resets === attempt.resets ? (job.sent ?? 0) : 0;
+  const progressed = (sentBytes: number): Promise<boolean> => attempt.progressed(job, sentBytes);
+  const fingerprints = await writeChunks(remote, blob, earlierBytes, progressed);
+  if (fingerprints === undefined) return false;
+
+  // The session covers only the chunks of this attempt. A restore may have lost earlier ones.
+  const earlier = fingerprints.slice(0, Math.ceil(earlierBytes / CHUNK_BYTES));
+  const missing = await remote.firstMissing(earlier);
+  if (missing !== undefined) await progressed(missing * CHUNK_BYTES);
+  else if (needsIndex) await remote.writeIndex(fingerprints, job.resentAtMs);
+  return missing === undefined;
 }
 
 /**

@@ -19,6 +19,11 @@ import { RequestQueue } from "./request-queue.js";
 const IDLE_MS = 2_000;
 /** The shares of the user's rate limit. Edits use the other half. */
 const RATE_SHARES = { reads: 0.2, writes: 0.2, watches: 0.1 };
+/**
+ * For how long a share can be saved up, so that a screen of pictures need not wait. Together, the
+ * bursts stay below the two seconds' worth of requests that a server serves or delays.
+ */
+const BURSTS_MS = { reads: 6_000, writes: 3_000 };
 
 export class ChannelMachine {
   readonly #core: Core;
@@ -39,8 +44,8 @@ export class ChannelMachine {
         for (const queue of this.#queues) queue.faulted(failure);
       },
     });
-    this.#reads = this.#newQueue(new RateShare(this.#core, RATE_SHARES.reads));
-    this.#writes = this.#newQueue(new RateShare(this.#core, RATE_SHARES.writes));
+    this.#reads = this.#newQueue(new RateShare(this.#core, RATE_SHARES.reads, BURSTS_MS.reads));
+    this.#writes = this.#newQueue(new RateShare(this.#core, RATE_SHARES.writes, BURSTS_MS.writes));
     this.#watchRate = new RateShare(this.#core, RATE_SHARES.watches);
   }
 

@@ -18,6 +18,8 @@ import type { ChannelReply, ChannelRequest, Settled, Submitted } from "./io.js";
 const REQUESTS_MAX = 1_000;
 /** A server stops reading from a connection with 128 requests. */
 const IN_FLIGHT_MAX = 40;
+/** The bursts of several tabs can exceed the rate limit. A request is repeated this often then. */
+const OVERLOADS_MAX = 4;
 
 const TOO_MANY: Failure = {
   code: "VC_OVERLOADED",
@@ -226,7 +228,8 @@ export class RequestQueue {
     if (connection !== this.#failedOn) this.#backoff.fail(servers);
     this.#failedOn = connection;
     waiting.errors++;
-    if (waiting.errors >= servers) this.#settle(waiting, { failure });
+    const errorsMax = servers + (failure.code === "VC_OVERLOADED" ? OVERLOADS_MAX : 0);
+    if (waiting.errors >= errorsMax) this.#settle(waiting, { failure });
   }
 
   /** A denial counts only with a token that the app has returned after the request (D-12). */

@@ -3,18 +3,20 @@ import { costOfWrite } from "@vclock/protocol/internal";
 import type { Connection } from "./connection.js";
 import type { Core } from "./core.js";
 
-/** An unused share can be saved up for this long. */
-const BURST_MS = 1_000;
-
 export class RateShare {
   readonly #core: Core;
   readonly #share: number;
+  readonly #burstMs: number;
   #paidAtMs = -Infinity;
 
-  /** @param share from 0 to 1 */
-  constructor(core: Core, share: number) {
+  /**
+   * @param share from 0 to 1
+   * @param burstMs for how long an unused share can be saved up
+   */
+  constructor(core: Core, share: number, burstMs: number = 1_000) {
     this.#core = core;
     this.#share = share;
+    this.#burstMs = burstMs;
   }
 
   /** Whether the next request may be sent. If not, the machine is woken then. */
@@ -33,7 +35,7 @@ export class RateShare {
 
   spend(connection: Connection, requests: number): void {
     const costMs = (1_000 * requests) / this.#perSecond(connection);
-    this.#paidAtMs = Math.max(this.#paidAtMs, this.#core.nowMs - BURST_MS) + costMs;
+    this.#paidAtMs = Math.max(this.#paidAtMs, this.#core.nowMs - this.#burstMs) + costMs;
   }
 
   #perSecond({ hello }: Connection): number {
