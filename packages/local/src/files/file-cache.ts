@@ -1,5 +1,5 @@
 /** The files that are on this device: those that wait for their upload, and a bounded cache. */
-import { StoreFullError } from "@vclock/sdk";
+import { ClosedError, StoreFullError } from "@vclock/sdk";
 import {
   failureOf,
   type FileStorage,
@@ -18,7 +18,7 @@ export class FileCache {
   readonly #foundation: Foundation;
   readonly #storage: FileStorage;
   #trimming: Promise<void> = Promise.resolve();
-  #isTrimDue = false;
+  #nextTrim: Promise<void> | undefined;
 
   constructor(foundation: Foundation) {
     this.#foundation = foundation;
@@ -61,7 +61,7 @@ export class FileCache {
     if (blob.size > this.cacheBytesMax || !this.#mayKeep(name)) return;
     await guarded(this.#storage.write(name, blob, this.#foundation.now().wallMs))
       // This also fails if another tab has destroyed the copy, and has wiped the files already.
-      .then(() => this.trim())
+      .then(() => this.#trimNext())
       .catch(() => this.remove(file).catch(failureOf));
   }
 
@@ -87,15 +87,20 @@ export class FileCache {
     }
   }
 
-  /** Trims in the background, after a trim that is running. */
+  /** Trims in the background. */
   trimSoon(): void {
-    if (this.#isTrimDue) return;
-    this.#isTrimDue = true;
-    const start = async (): Promise<void> => {
-      this.#isTrimDue = false;
-      if (!this.#foundation.closed.aborted) await this.trim().catch(failureOf);
-    };
-    this.#trimming = this.#trimming.then(start);
+    this.#trimNext().catch(failureOf);
+  }
+
+  /** Trims after a trim that is running. The calls until then share one. */
+  #trimNext(): Promise<void> {
+    this.#nextTrim ??= this.#trimming.then(() => {
+      this.#nextTrim = undefined;
+      if (this.#foundation.closed.aborted) throw new ClosedError("The local copy is closed");
+      return this.trim();
+    });
+    this.#trimming = this.#nextTrim.catch(() => {});
+    return this.#nextTrim;
   }
 
   /** Whether the device may no longer keep a file. */

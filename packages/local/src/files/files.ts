@@ -19,16 +19,15 @@ import {
   type QueueChange,
 } from "../foundation/index.js";
 import type { FileRef, Files, FilesOptions, FileState, PendingFile } from "./api.js";
+import { CallOrder, type InTurn } from "./call-order.js";
 import type { Download, Outcome } from "./download.js";
 import { Fetcher } from "./fetcher.js";
-import { checkedRef, FILE_BYTES_MAX, hashOf, indexKey, newKey } from "./layout.js";
+import { checkedRef, CHUNK_BYTES, FILE_BYTES_MAX, hashOf, indexKey, newKey } from "./layout.js";
 import { Sender } from "./sender.js";
 import { FileCache } from "./file-cache.js";
 
 /** How often `watch` asks for a file that is missing. */
 const POLL_MS = { first: 500, max: 15_000 };
-/** The scope of the transactions of files. It is not the key of any record. */
-const SCOPE = "\0files";
 
 /** A call of `watch`. */
 interface Watcher {
@@ -72,6 +71,7 @@ class LocalFiles implements Files {
   readonly #queue: FileQueue;
   readonly #worker: FileWorker;
   readonly #fetcher: Fetcher;
+  readonly #calls: CallOrder;
   readonly #listeners = new Set<(pending: readonly PendingFile[]) => void>();
   /** Called after each step of any tab. */
   readonly #stepListeners = new Set<(value: undefined) => void>();
@@ -81,6 +81,7 @@ class LocalFiles implements Files {
     this.#local = local;
     this.#foundation = foundation;
     this.#queue = foundation.files;
+    this.#calls = new CallOrder(foundation);
     this.cache = new FileCache(foundation);
     this.#fetcher = new Fetcher(foundation, this.cache);
     const sender = new Sender(foundation, this.cache);
@@ -109,15 +110,19 @@ class LocalFiles implements Files {
     const key = newKey(checkPrefix(prefix), () => this.#foundation.random());
     this.#checkSave(key, blob);
     const subject = this.#queue.subject();
-    return this.#inOrder(async () => {
+    const store = async (inTurn: InTurn): Promise<FileRef> => {
+      if (this.#local.status.online) this.#foundation.channel.prepare();
       const file = refOf({ key, size: blob.size, type: blob.type, hash: await hashOf(blob) });
       const user = await subject;
       // No content must reach the storage of a copy that is being removed.
       if (this.#foundation.closed.aborted) throw new ClosedError("The local copy is closed");
-      await this.cache.add(file, blob, () => this.#queue.add("upload", file, user));
+      await this.cache.add(file, blob, () => inTurn(() => this.#queue.add("upload", file, user)));
       if (this.#local.status.online) this.#worker.retry();
       return { ...file };
-    });
+    };
+    // Only one large file is in memory at a time.
+    if (blob.size > CHUNK_BYTES) return this.#calls.alone(() => store((step) => step()));
+    return this.#calls.together(store);
   }
 
   get(file: FileRef): Promise<Outcome> {
@@ -171,7 +176,7 @@ class LocalFiles implements Files {
   async delete(given: FileRef): Promise<void> {
     const file = this.#moved(refOf(given));
     const subject = this.#queue.subject();
-    await this.#inOrder(async () => {
+    await this.#calls.alone(async () => {
       await this.#queue.add("delete", file, await subject);
       await this.cache.remove(file);
     });
@@ -180,13 +185,13 @@ class LocalFiles implements Files {
 
   async retry(given: FileRef): Promise<void> {
     const file = this.#moved(refOf(given));
-    await this.#inOrder(() => this.#queue.retry(file));
+    await this.#calls.alone(() => this.#queue.retry(file));
     this.#worker.retryAll();
   }
 
   async discard(given: FileRef): Promise<void> {
     const file = this.#moved(refOf(given));
-    await this.#inOrder(async () => {
+    await this.#calls.alone(async () => {
       if (await this.#queue.discard(file)) await this.cache.remove(file);
     });
   }
@@ -196,7 +201,7 @@ class LocalFiles implements Files {
     if (!this.#queue.hasServers) throw new InvalidOptionError("This copy has no servers");
     const { closed } = this.#foundation;
     const signals = options.signal ? [closed, options.signal] : [closed];
-    await this.#inOrder(() => this.#queue.refresh());
+    await this.#calls.alone(() => this.#queue.refresh());
     this.#foundation.retry();
     this.#worker.retryAll();
     this.#wake();
@@ -234,21 +239,6 @@ class LocalFiles implements Files {
       throw new InvalidOptionError("A file must be a Blob or a File");
     if (blob.size > FILE_BYTES_MAX)
       throw new TooLargeError(`The file has ${blob.size} bytes; at most ${FILE_BYTES_MAX}`);
-  }
-
-  /**
-   * Runs the app's calls one at a time, so that only one file is in memory. The copy's `close` and
-   * `destroy` wait for them, but its edits do not.
-   */
-  #inOrder<R>(call: () => Promise<R>): Promise<R> {
-    return this.#foundation.transact(
-      async (transaction) => {
-        transaction.stepAside();
-        await transaction.ready;
-        return call();
-      },
-      [SCOPE],
-    );
   }
 
   async #sleep(ms: number, woken: AbortController): Promise<void> {

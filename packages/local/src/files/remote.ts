@@ -2,7 +2,13 @@
  * The requests about one file. Each sees what the earlier ones have seen, and what the copy has.
  */
 import { CausalContext, VersionVector } from "@vclock/clock";
-import { type KeyChange, packValue, type ReadRequest, type Value, ValueTag } from "@vclock/protocol";
+import {
+  type KeyChange,
+  packValue,
+  type ReadRequest,
+  type Value,
+  ValueTag,
+} from "@vclock/protocol";
 import { fingerprintOfValue } from "@vclock/protocol/internal";
 import { decodeVersion } from "@vclock/sdk";
 import {
@@ -73,7 +79,10 @@ export class RemoteFile {
   async writeWhole(value: Value, resentAtMs: number | undefined): Promise<void> {
     const key = chunkKey(this.#file, 0);
     const others = this.#indexChanges([fingerprintOfValue(value)], resentAtMs);
-    await this.#request({ type: "update", ...WRITE, key, value, others }, { resumeAs: this.#file.key });
+    await this.#request(
+      { type: "update", ...WRITE, key, value, others },
+      { resumeAs: this.#file.key },
+    );
   }
 
   /** They have an empty context, so they cannot replace the mark of a delete. */

@@ -28,6 +28,8 @@ export interface RequestChannel {
    * @returns removes the listener
    */
   onDial(listener: () => void): () => void;
+  /** Starts to connect, because a request will follow soon. */
+  prepare(): void;
   /** Ends the backoff after a failure, so that the next request is tried at once. */
   retry(): void;
 }

@@ -1,5 +1,6 @@
 /** Where browsers and `memoryStorage` keep the content of files. */
 import { InvalidOptionError } from "@vclock/sdk";
+import { FileTransactions } from "./file-transactions.js";
 import type {
   DeviceStorage,
   FilesInMemory,
@@ -10,7 +11,6 @@ import type {
 
 /** Chromium keeps a `Blob`, or a value above 64 KiB, in a file that it sometimes loses. */
 const PIECE_BYTES = 60_000;
-const STORES = ["files", "pieces"];
 
 /**
  * Where to keep a copy's files.
@@ -39,26 +39,10 @@ function inMemory(files: FilesInMemory): FileStorage {
   };
 }
 
-/** Each call opens the database anew, so that no tab keeps `destroy` from deleting it. */
 function inIndexedDb(database: string): FileStorage {
-  const transact = async <R>(
-    durability: IDBTransactionDurability,
-    work: (files: IDBObjectStore, pieces: IDBObjectStore) => IDBRequest<R>,
-  ): Promise<R> => {
-    const opening = indexedDB.open(database, 1);
-    opening.addEventListener("upgradeneeded", () => {
-      for (const store of STORES) opening.result.createObjectStore(store);
-    });
-    await ended(opening, "success", "error");
-    try {
-      const transaction = opening.result.transaction(STORES, "readwrite", { durability });
-      const request = work(transaction.objectStore("files"), transaction.objectStore("pieces"));
-      await ended(transaction, "complete", "abort");
-      return request.result;
-    } finally {
-      opening.result.close();
-    }
-  };
+  const transactions = new FileTransactions(database);
+  const transact: FileTransactions["run"] = (durability, work) =>
+    transactions.run(durability, work);
   const piecesOf = (name: string): IDBKeyRange => IDBKeyRange.bound([name], [name, Infinity]);
   return {
     list: () => transact<StoredFile[]>("relaxed", (files) => files.getAll()),
@@ -91,15 +75,4 @@ function inIndexedDb(database: string): FileStorage {
         return files.delete(name);
       }),
   };
-}
-
-function ended(
-  target: IDBRequest | IDBTransaction,
-  done: string,
-  failed: string,
-): Promise<unknown> {
-  return new Promise((resolve, reject) => {
-    target.addEventListener(done, resolve);
-    target.addEventListener(failed, () => reject(target.error));
-  });
 }

@@ -68,6 +68,10 @@ export class Channel {
     return () => void this.#dialListeners.delete(listener);
   }
 
+  prepare(): void {
+    if (this.#closedBy === undefined) (this.#runner ?? this.#start()).input({ type: "prepare" });
+  }
+
   retry(): void {
     this.#runner?.input({ type: "retry" });
   }

@@ -78,6 +78,9 @@ export class ChannelMachine {
         for (const queue of this.#queues) queue.cancel(input.id);
         this.#watches.delete(input.id);
         return;
+      case "prepare":
+        this.#idleSinceMs = undefined;
+        return this.#connector.advance();
       case "retry":
         for (const queue of this.#queues) queue.retry();
         return this.#connector.endBackoff();

@@ -45,6 +45,8 @@ export type ChannelInput =
   | { readonly type: "request"; readonly submitted: Submitted }
   /** Nothing more of this request is sent, and it gets no result. */
   | { readonly type: "cancel"; readonly id: number }
+  /** A request will follow soon. */
+  | { readonly type: "prepare" }
   /** The network may be back, or the user may have signed in. */
   | { readonly type: "retry" };
 
