@@ -29,10 +29,11 @@ export class Link {
     world: World,
     edge: Pick<Edge, "accept">,
     readonly isSlow: boolean,
+    bytesPerMs: number = isSlow ? 4 : Infinity,
   ) {
     this.#world = world;
     this.#edge = edge;
-    this.#bytesPerMs = isSlow ? 4 : Infinity;
+    this.#bytesPerMs = bytesPerMs;
     this.#delayMs = world.random.pick([1, 10, 60]);
     const cutAgain = (): void => {
       this.disconnect();

@@ -1,5 +1,6 @@
 /** Each breaks one rule of files or of the channel. */
 import { RequestQueue } from "../../../src/device/channel/request-queue.js";
+import { SendWindow } from "../../../src/device/machine/send-window.js";
 import { Transmitter } from "../../../src/device/machine/transmitter.js";
 import { Draft } from "../../../src/device/state.js";
 import { RemoteFile } from "../../../src/files/remote.js";
@@ -84,4 +85,5 @@ export const FILE_CANARIES: readonly (readonly [string, string, number, SpaceCan
     9,
     patch(Transmitter, "needsPieces", () => () => false),
   ],
+  ["an upload has no window", "starved", 6, patch(SendWindow, "hasRoomFor", () => () => true)],
 ];

@@ -16,10 +16,12 @@ const EPOCH_MS = 1_700_000_000_000;
 const LIMITS = { timeoutMs: 1_000, valueBytesMax: VALUE_BYTES_MAX, pullBytesMax: 1 << 27 };
 /** Longer than a device waits at first. */
 const LATE_MS = 2_300;
+/** A chunk takes more than a second. */
+const NARROW_BYTES_PER_MS = 200;
 const { values } = await openParts({});
 
-/** A link stays slow or late after healing. */
-export type Network = "fast" | "slow" | "late";
+/** A link stays slow, narrow or late after healing. */
+export type Network = "fast" | "slow" | "narrow" | "late";
 
 export interface Tab {
   readonly engine: Engine;
@@ -49,7 +51,13 @@ export class FileDevice {
     this.signedIn = user;
     const accept: FileEdge["accept"] = (name, token, send) =>
       edge.accept(name, token, (frame) => void world.after(LATE_MS, () => send(frame)));
-    this.link = new Link(world, network === "late" ? { accept } : edge, network === "slow");
+    const bytesPerMs = network === "narrow" ? NARROW_BYTES_PER_MS : undefined;
+    this.link = new Link(
+      world,
+      network === "late" ? { accept } : edge,
+      network === "slow",
+      bytesPerMs,
+    );
     world.history.count(`${network} link`);
   }
 

@@ -45,8 +45,10 @@ export async function simulateFiles(
   const world = new World(random, servers, {});
   const edge = new FileEdge(world, canary);
   const network = (): Network =>
-    random.chance(0.85) ? "fast" : random.pick(["slow", "late"] as const);
-  const devices = [ANN, ANN, CARL].map((user) => new FileDevice(world, edge, user, network()));
+    random.chance(0.8) ? "fast" : random.pick(["slow", "narrow", "late"] as const);
+  const devices = [ANN, ANN, CARL].map(
+    (user, at) => new FileDevice(world, edge, user, (at === 1 && scene?.network) || network()),
+  );
   const hasRestores =
     servers instanceof Cluster && (scene?.needs === "restores" || random.chance(0.2));
   const cast: Cast = { world, edge, devices, saved: [], hasRestores };

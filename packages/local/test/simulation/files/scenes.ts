@@ -1,13 +1,15 @@
 /** Sequences that random faults seldom produce. They run before those faults begin. */
 import { CHUNK_BYTES } from "../../../src/files/layout.js";
 import { fail } from "../history.js";
-import { CARL } from "../spaces/edge.js";
+import { CARL, SPACE } from "../spaces/edge.js";
 import { demoteCarl, halfUpload, removeBob, restore, save } from "./actions.js";
-import type { FileDevice, Tab } from "./device.js";
+import type { FileDevice, Network, Tab } from "./device.js";
 import type { Cast } from "./oracle.js";
 
 interface Scene {
   readonly needs?: "quota" | "restores";
+  /** Of the second device. */
+  readonly network?: Network;
   readonly play: (cast: Cast) => Promise<void>;
 }
 
@@ -17,6 +19,8 @@ export const SCENES: readonly Scene[] = [
   { play: missRemoval },
   { play: restoreDuringUpload, needs: "restores" },
   { play: exceedQuota, needs: "quota" },
+  { play: freezeUploads, network: "narrow" },
+  { play: passUpload, network: "narrow" },
 ];
 
 function deviceAt({ devices }: Cast, at: number): [FileDevice, Tab] {
@@ -70,4 +74,26 @@ async function exceedQuota(cast: Cast): Promise<void> {
   await save(cast, device, tab, CHUNK_BYTES);
   if (!(await cast.world.run(900_000, () => tab.files.pending.length < 2)))
     fail("quota", "a file that fits waits behind one that does not");
+}
+
+/** A tab loses its turn while it has several uploads in flight, and then gets another. */
+async function freezeUploads(cast: Cast): Promise<void> {
+  const [device, tab] = deviceAt(cast, 1);
+  const other = await device.openTab();
+  const sizes = [3 * CHUNK_BYTES, CHUNK_BYTES, 40_000, 10];
+  await Promise.all(sizes.map((size) => save(cast, device, tab, size)));
+  await cast.world.run(cast.world.random.below(3_000));
+  tab.freeze(8_000);
+  await other.engine.database.refresh();
+  await cast.world.run(7_900);
+  await save(cast, device, tab, 10);
+}
+
+async function passUpload(cast: Cast): Promise<void> {
+  const [device, tab] = deviceAt(cast, 1);
+  await save(cast, device, tab, 8 * CHUNK_BYTES);
+  await cast.world.run(1_000);
+  await tab.local.update(`${SPACE}title`, "public");
+  if (!(await cast.world.run(3_000, () => tab.local.status.pending === 0)))
+    fail("starved", "an edit waits behind an upload");
 }
