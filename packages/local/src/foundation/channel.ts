@@ -12,8 +12,8 @@ export interface RequestChannel {
    *
    * The channel repeats a request after a disconnect or a server's failure, until each server has
    * failed without progress. So a write may be applied more than once, and even if the call
-   * rejects. Several requests can be in flight, and short ones pass long ones. To order two, await the first, and pass its clock as the session of the
-   * second.
+   * rejects. Several requests can be in flight, and short ones pass long ones. To order two, await
+   * the first, and pass its clock as the session of the second.
    *
    * @throws {VclockError} with the `code` and `detail` of the last failure. The details
    *   `other-user` and `not-signed-in` mean that the owner must sign in, and `no-permission` is

@@ -125,7 +125,8 @@ export class Transmitter<R extends Exclude<Reply, PieceReply>> {
   /** Adds pieces to those in flight, while the window has room. */
   advance(): void {
     const flight = this.#flight;
-    while (flight?.isInStep && !this.hasSentLastPiece && this.hasRoomFor(this.bytes))
+    if (flight === undefined) return;
+    while (flight.isInStep && !this.hasSentLastPiece && this.hasRoomFor(this.bytes))
       this.#sendPiece(flight, this.bytes);
   }
 
