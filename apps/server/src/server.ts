@@ -4,6 +4,7 @@ import type { ServerStatus } from "@vclock/protocol";
 import { formatAddress } from "@vclock/protocol/internal";
 import type { Effects, End, Input } from "@vclock/replica";
 import { Access } from "./access/access.js";
+import { loadJose } from "./access/sign-in/load-jose.js";
 import { banWarning, dataWarning } from "./access/missing-issuers.js";
 import { HttpPorts } from "./http/ports.js";
 import { lastBackupOf } from "./backup/last-backup.js";
@@ -15,6 +16,7 @@ import type { Self } from "./net/handshake.js";
 import { describeFormat } from "./incarnation/formats.js";
 import { Incarnations } from "./incarnation/incarnation.js";
 import { Listener } from "./net/listener.js";
+import { loadWebSockets } from "./net/websocket.js";
 import type { Log } from "./log/log.js";
 import type { LoopOutput } from "./incarnation/loop.js";
 import type { Capacity } from "./telemetry/metrics/capacity.js";
@@ -238,6 +240,9 @@ export class Server {
       await this.#wallClocks.start(() => this.#currentStatus()?.peers ?? []);
       await this.#incarnations.open();
       await this.#access.keyring.start();
+      // The devices of end users return right after a restart, and would wait for these modules.
+      if (this.#access.keyring.states().length > 0)
+        await Promise.all([loadJose(), loadWebSockets()]);
       this.port = await this.#listener.listen(this.#settings.listen);
       this.adminPort = await this.#http?.listen();
     } catch (error) {

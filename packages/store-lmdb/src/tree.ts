@@ -23,7 +23,10 @@ export type Pair = readonly [key: Uint8Array, value: Uint8Array];
 /** A pair whose value is `undefined` if it is damaged. */
 export type FoundPair = readonly [key: Uint8Array, value: Uint8Array | undefined];
 
-/** Pairs are read in runs, short ones first, so that no cursor stays open between them. */
+/**
+ * Pairs are read in runs, so that no cursor stays open between them. Each is as long as all earlier
+ * ones together, so a caller that stops at a power of two leaves no pair unused.
+ */
 const RUN_PAIRS_MIN = 8;
 const RUN_PAIRS_MAX = 512;
 const RUN_BYTES_MAX = 1024 * 1024;
@@ -72,11 +75,13 @@ export class Tree {
     const end = clip(to);
     let start = clip(from);
     let exclusiveStart = false;
-    for (let pairsMax = RUN_PAIRS_MIN; ; pairsMax = Math.min(2 * pairsMax, RUN_PAIRS_MAX)) {
+    for (let count = 0; ;) {
+      const pairsMax = Math.min(Math.max(count, RUN_PAIRS_MIN), RUN_PAIRS_MAX);
       const { pairs, isLast } = this.#run({ start, end, exclusiveStart }, pairsMax);
       for (const pair of pairs) yield pair;
       const last = pairs.at(-1);
       if (isLast || last === undefined) return;
+      count += pairs.length;
       start = last[0].slice();
       exclusiveStart = true;
     }

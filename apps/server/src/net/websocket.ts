@@ -40,6 +40,10 @@ async function load() {
 
 let loaded: ReturnType<typeof load> | undefined;
 
+export function loadWebSockets(): ReturnType<typeof load> {
+  return (loaded ??= load());
+}
+
 /** Completes the handshake, or answers an invalid one and closes the connection. */
 export async function openTunnel(
   request: IncomingMessage,
@@ -47,7 +51,7 @@ export async function openTunnel(
   client: Tunnel["client"],
   onOpen: (tunnel: Tunnel) => void,
 ): Promise<void> {
-  const { server, createWebSocketStream } = await (loaded ??= load());
+  const { server, createWebSocketStream } = await loadWebSockets();
   const isOfPage = request.headers.origin !== undefined;
   server.handleUpgrade(request, request.socket, head, (webSocket) =>
     onOpen({

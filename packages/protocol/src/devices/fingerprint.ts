@@ -13,15 +13,20 @@ export class Fingerprint {
   /** @param head mixed in as JSON, before the bytes */
   add(head: readonly unknown[], bytes: Uint8Array | undefined): this {
     const text = JSON.stringify(head);
-    for (let at = 0; at < text.length; at++) this.#mix(text.charCodeAt(at));
-    for (const byte of bytes ?? []) this.#mix(byte);
+    const { length } = text;
+    const end = length + (bytes?.length ?? 0);
+    // Fields would hold these numbers as objects, which is several times slower.
+    let high = this.#high | 0;
+    let low = this.#low | 0;
+    for (let at = 0; at < end; at++) {
+      const unit = at < length ? text.charCodeAt(at) : (bytes?.[at - length] as number);
+      high = Math.imul(high ^ unit, 0x85ebca6b);
+      low = Math.imul(low ^ unit, 0xc2b2ae35);
+      high ^= high >>> 15;
+      low ^= low >>> 13;
+    }
+    this.#high = high;
+    this.#low = low;
     return this;
-  }
-
-  #mix(unit: number): void {
-    const high = Math.imul(this.#high ^ unit, 0x85ebca6b);
-    const low = Math.imul(this.#low ^ unit, 0xc2b2ae35);
-    this.#high = high ^ (high >>> 15);
-    this.#low = low ^ (low >>> 13);
   }
 }

@@ -2,7 +2,10 @@
 import { StoreDamagedError } from "../errors.js";
 import { sharedBytes } from "./shared-bytes.js";
 
-declare const TextEncoder: new () => { encode(text: string): Uint8Array };
+declare const TextEncoder: new () => {
+  encode(text: string): Uint8Array;
+  encodeInto(text: string, target: Uint8Array): { read: number };
+};
 declare const TextDecoder: new (
   label: "utf-8",
   options: { fatal: true; ignoreBOM: true },
@@ -33,8 +36,11 @@ const SHORT_TEXT_MAX = 64;
 /** A text in UTF-8, after `room` free bytes. */
 export function utf8After(text: string, room: number): Uint8Array {
   const { length } = text;
-  if (length > SHORT_TEXT_MAX) return withRoom(encoder.encode(text), room);
   const bytes = sharedBytes(room + length);
+  if (length > SHORT_TEXT_MAX) {
+    const isAscii = encoder.encodeInto(text, bytes.subarray(room)).read === length;
+    return isAscii ? bytes : withRoom(encoder.encode(text), room);
+  }
   for (let i = 0; i < length; i++) {
     const code = text.charCodeAt(i);
     if (code > 0x7f) return withRoom(encoder.encode(text), room);

@@ -236,7 +236,7 @@ export class Changes {
           if (key === undefined || changes.has(key)) continue;
           const isReceipt = isReceiptKey(key);
           if (!isWithin(isReceipt ? ofReceipts : prefixes, key)) continue;
-          const change = this.#show(key, isReceipt || unmerged === true);
+          const change = this.#show(key, isReceipt || unmerged === true, !request.wantsDigest);
           const { versions } = change;
           bytes += KEY_OVERHEAD_BYTES + key.length + pageBytes(core, key, versions);
           if (device !== undefined) sent += bytesSent(request, key, versions, lastKey);
@@ -251,12 +251,12 @@ export class Changes {
     return { changes: [...changes.values()], next: next.equals(clock) ? clock : next };
   }
 
-  #show(key: string, isUnmerged: boolean): ChangedKey {
+  #show(key: string, isUnmerged: boolean, isKept: boolean): ChangedKey {
     const core = this.#core;
     const known = isUnmerged ? undefined : this.#shown.get(key);
     const change = known ?? {
       key,
-      versions: shown(core, key, core.state.durableContainer(key), isUnmerged),
+      versions: shown(core, key, core.state.durableContainer(key, isKept), isUnmerged),
     };
     if (!isUnmerged && this.#due.size > 0) this.#shown.set(key, change);
     return change;

@@ -17,6 +17,8 @@ import { soundRange } from "../state/salvage.js";
 /** Beyond these limits, all searches are dropped. */
 const SEARCHES_MAX = 16_384;
 const DOTS_MAX = 250_000;
+/** A search reads at least this many records at a time, because starting costs as much as many. */
+const RECORDS_MIN = 32;
 /** This many bytes of a container count as one more record. */
 const RECORD_BYTES = 4_096;
 
@@ -64,9 +66,10 @@ export class PrefixDots {
       // The search reads one key of the prefixes for each index entry of another key. So the cost
       // is that of the cheaper method: the search, or the scan of the index.
       const others = entries.filter(({ key }) => !isWithin(prefixes, key)).length;
+      const records = Math.max(others, Math.min(RECORDS_MIN, core.tuning.pullEntriesMax));
       if (others > 0 && reach < until)
         for (const prefix of lacking)
-          this.#search(core, prefix, Math.ceil(others / lacking.length));
+          this.#search(core, prefix, Math.ceil(records / lacking.length));
       return { entries, reach };
     }
     let reach = Number.POSITIVE_INFINITY;

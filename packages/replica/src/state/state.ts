@@ -159,10 +159,15 @@ export class State {
     return this.#batch.containers.has(key) || this.#sealed?.containers.has(key) === true;
   }
 
-  /** The container on disk. @throws StoreReadError, StoreDamagedError */
-  durableContainer(key: string): Container {
+  /**
+   * The container on disk.
+   *
+   * @param isKept false in a walk through many keys, which would only push others out of the cache
+   * @throws StoreReadError, StoreDamagedError
+   */
+  durableContainer(key: string, isKept: boolean = true): Container {
     const changed = this.#sealed?.containers.get(key) ?? this.#batch.containers.get(key);
-    return changed?.before ?? this.#recent.get(key) ?? this.#load(key, true);
+    return changed?.before ?? this.#recent.get(key) ?? this.#load(key, isKept);
   }
 
   /** The container with every change so far. @throws StoreReadError, StoreDamagedError */
@@ -380,7 +385,7 @@ export class State {
     );
   }
 
-  /** @param isKept false if the container is about to be replaced */
+  /** @param isKept whether the cache takes it */
   #load(key: string, isKept: boolean): Container {
     const container = readContainer(this.#store, key);
     if (!isWhole(container)) this.#noteDamage(key, container);

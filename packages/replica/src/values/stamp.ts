@@ -42,7 +42,22 @@ export function timeOf(value: Value): number | undefined {
 export function userOf({ tag, bytes }: Value): string | undefined {
   if (tag < STAMPED || userBytes(bytes) === 0) return undefined;
   const end = bytes.length - TIME_BYTES - 1;
-  return fromUtf8(bytes.subarray(end - userBytes(bytes), end));
+  const start = end - userBytes(bytes);
+  if (!isLastUser(bytes, start, end)) {
+    const name = new Uint8Array(bytes.subarray(start, end));
+    lastUser = { name: fromUtf8(name), bytes: name };
+  }
+  return lastUser.name;
+}
+
+/** The versions of a page mostly have one author, and comparing is faster than decoding. */
+let lastUser = { name: "", bytes: NO_USER };
+
+function isLastUser(bytes: Uint8Array, start: number, end: number): boolean {
+  const known = lastUser.bytes;
+  let same = 0;
+  while (same < known.length && known[same] === bytes[start + same]) same++;
+  return same === known.length && same === end - start;
 }
 
 /** How many bytes a stamp adds to a value. */

@@ -22,7 +22,8 @@ export function deviceReply(
     request.wantsReceipts === true
       ? allReceipts(core, writer)
       : reply.changes.filter(({ key }) => isReceiptKey(key));
-  const merged = changes.flatMap(({ key, versions }) => {
+  // A digest has no parts of merged values.
+  const merged = (request.wantsDigest === true ? [] : changes).flatMap(({ key, versions }) => {
     const container = core.state.durableContainer(key);
     const stored = container.length > versions.length ? unhidden(core, container) : [];
     return stored.length > versions.length ? [[key, stored.map(({ dot }) => dot)] as const] : [];
