@@ -36,8 +36,10 @@ const PAGE_BYTES = 65_536;
 const WINDOW_BYTES = { first: 49_152, min: 8_192 };
 
 type Asked = Partial<ChangesRequest>;
-/** Yields the request for a stream, and gets the stream's last reply. */
-type Steps<Result> = Generator<Asked, Result, ChangesReply>;
+/**
+ * Yields the requests for some streams. When all have ended, it gets the last reply with changes.
+ */
+type Steps<Result> = Generator<readonly Asked[], Result, ChangesReply>;
 
 export class Crowd {
   /** How many devices are current, and wait for a change. */
@@ -121,15 +123,14 @@ class Device {
   }
 
   *#sync(run: string): Steps<never> {
-    this.#clock = (yield { since: this.#clock, wantsReceipts: true }).next;
+    const asked: Asked[] = [{ since: this.#clock, wantsReceipts: true }];
     // A server that has restarted may have lost data. A device compares digests to find out.
-    if (this.#run !== undefined && this.#run !== run) {
-      yield { since: VersionVector.empty, wantsDigest: true };
-      this.#clock = (yield { since: this.#clock }).next;
-    }
+    if (this.#run !== undefined && this.#run !== run)
+      asked.push({ since: VersionVector.empty, wantsDigest: true });
+    this.#clock = (yield asked).next;
     this.#run = run;
     this.#setOnline(true);
-    for (;;) yield { since: this.#clock, waitMs: WAIT_MS };
+    for (;;) yield [{ since: this.#clock, waitMs: WAIT_MS }];
   }
 
   /** Takes a reply of the open stream, and gives credit as a device does. */
@@ -137,6 +138,8 @@ class Device {
     const { next, changes, receipts = [] } = reply;
     const stream = this.#stream;
     this.#failures = 0;
+    // Only the last stream of several can be long enough to need credit.
+    if (reply.id !== stream.id) return;
     stream.taken++;
     stream.bytes += bytes;
     if (this.#isOnline ? 2 * stream.bytes >= stream.window : !isComplete(reply)) {
@@ -156,10 +159,16 @@ class Device {
     if (this.#crowd.isRefused) return this.#pause();
     const socket = new WebSocket(this.#crowd.url, { perMessageDeflate: false });
     this.#socket = socket;
+    const dialledAtMs = performance.now();
     const decoder = new FrameDecoder(REPLY_FRAME_BYTES_MAX);
     const timer = setTimeout(() => socket.terminate(), CONNECT_TIMEOUT_MS).unref();
     let steps: Steps<never> | undefined;
     let last: ChangesReply | undefined;
+    let streams = 0;
+    const ask = (all: readonly Asked[]): void => {
+      streams = all.length;
+      for (const asked of all) socket.send(this.#frameOf(asked));
+    };
     const take = (body: Uint8Array): void => {
       const message = steps
         ? (decodeStreamMessage("streamEnd", body) ?? decodeClientReply(body))
@@ -167,12 +176,12 @@ class Device {
       if (message.type === "hello") {
         clearTimeout(timer);
         steps = this.#sync(message.run);
-        socket.send(this.#frameOf(steps.next().value));
+        ask(steps.next().value);
       } else if (message.type === "changesReply") {
-        last = message;
+        if (message.digest === undefined) last = message;
         this.#takeReply(message, body.length);
-      } else if (steps && last && message.type === "streamEnd") {
-        socket.send(this.#frameOf(steps.next(last).value));
+      } else if (steps && message.type === "streamEnd") {
+        if (--streams === 0 && last) ask(steps.next(last).value);
       } else if (message.type === "writeReply") this.#confirmEdit();
       else socket.terminate();
     };
@@ -183,15 +192,17 @@ class Device {
     });
     // The event `close` follows.
     socket.on("error", () => undefined);
-    socket.on("close", () => this.#pause());
+    socket.on("close", () => this.#pause(steps ? 0 : performance.now() - dialledAtMs));
     this.close = () => socket.removeAllListeners("close").terminate();
   }
 
-  #pause(): void {
+  /** @param waitedMs how long a failed attempt to connect has taken */
+  #pause(waitedMs: number = 0): void {
     this.#setOnline(false);
     this.#edit?.end(new Error("the device got an error, or lost its connection"));
     const pauseMs = Math.min(BACKOFF_MS.first * 2 ** this.#failures++, BACKOFF_MS.max);
-    const timer = setTimeout(() => this.#connect(), pauseMs * (0.5 + Math.random() / 2));
+    const leftMs = Math.max(0, pauseMs * (0.5 + Math.random() / 2) - waitedMs);
+    const timer = setTimeout(() => this.#connect(), leftMs);
     this.close = () => clearTimeout(timer);
   }
 

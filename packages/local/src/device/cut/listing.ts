@@ -6,9 +6,9 @@
  */
 import { VersionVector } from "@vclock/clock";
 import type { ChangesReply, ChangesRequest } from "@vclock/protocol";
-import { digestOf, isComplete, isInPage } from "@vclock/protocol/internal";
-import { hasExpired } from "../view.js";
+import { isComplete, isInPage } from "@vclock/protocol/internal";
 import type { Overlay } from "./overlay.js";
+import { PageDigests } from "./page-digests.js";
 
 /** With more missing values, it is faster to get the page again, with all of its values. */
 const HOLES_MAX = 4;
@@ -18,6 +18,9 @@ export class Listing {
   since: VersionVector = VersionVector.empty;
   /** The clock of the first reply. The listing misses no delete up to it. */
   begun: VersionVector | undefined;
+  /** Whether all pages so far had the digest of the device's own versions. */
+  isSame = true;
+  #digests: PageDigests | undefined;
   /**
    * Set when the digest of a page differs: up to `until`, the listing asks for versions instead of
    * digests.
@@ -51,6 +54,7 @@ export class Listing {
       digest === undefined
         ? overlay.put(reply, nowMs, known && HOLES_MAX)
         : digest === this.#digest(overlay, next, nowMs);
+    this.isSame &&= isTaken && digest !== undefined;
     if (!isTaken) {
       this.#closer = { until: next, hasStubs: digest !== undefined };
       return false;
@@ -75,10 +79,8 @@ export class Listing {
   }
 
   #digest(overlay: Overlay, next: VersionVector, nowMs: number): number {
-    const keys = Array.from(overlay.within(this.prefixes), ({ key, versions }) => ({
-      key,
-      versions: versions.filter((version) => !hasExpired(version, nowMs)),
-    }));
-    return digestOf(keys, this.since, next);
+    if (this.#digests?.prefixes !== this.prefixes)
+      this.#digests = new PageDigests(overlay, this.prefixes);
+    return this.#digests.of(this.since, next, nowMs);
   }
 }

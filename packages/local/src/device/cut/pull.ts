@@ -60,6 +60,8 @@ export class Pull {
   #followed: readonly string[];
   #listing: Listing | undefined;
   #session: VersionVector;
+  /** The listing during which a newer cut was last required. */
+  #overtaken: Listing | undefined;
   /** The followed prefixes miss no delete up to here. */
   #begun = VersionVector.empty;
   /** Whether the followed prefixes are complete up to the session. */
@@ -116,6 +118,7 @@ export class Pull {
   /** Requires the new cut to cover this clock. */
   require(clock: VersionVector): void {
     this.#session = this.#session.merge(clock);
+    this.#overtaken = this.#listing;
     if (this.#followed.length > 0 && this.#listing === undefined) this.#isLevel = false;
   }
 
@@ -176,6 +179,12 @@ export class Pull {
     };
   }
 
+  /** The request for the first digests, if a reply from this boot id will call for a comparison. */
+  firstDigests(run: string, bytesMax: number): PageRequest | undefined {
+    if (this.#isLevel || this.#listing !== undefined || this.#knows(run)) return undefined;
+    return { ...this.page(bytesMax, false), since: VersionVector.empty, wantsDigest: true };
+  }
+
   /** Takes the reply to a request for a slice. */
   fill({ versions, clock }: ReadReply): void {
     if (this.overlay.fill(versions)) return;
@@ -187,7 +196,7 @@ export class Pull {
   /** @param run the boot id of the server, if it can compare digests */
   take(reply: ChangesReply, run: string | undefined, nowMs: number): void {
     const listing = this.#isLevel ? this.#listing : undefined;
-    if (run !== undefined && !this.#from.runs.includes(run) && !this.runs.has(run)) {
+    if (run !== undefined && !this.#knows(run)) {
       // An unknown boot id: all servers may have restarted from rolled-back disks, so compare.
       this.runs.add(run);
       for (const receipt of this.receipts.values()) this.earlierReceipts.add(receipt);
@@ -201,6 +210,10 @@ export class Pull {
     if (!this.#mustCompare || !this.#isLevel || this.#listing !== undefined) return;
     this.#mustCompare = false;
     this.#listing = new Listing(this.#followed, true, this.since);
+  }
+
+  #knows(run: string): boolean {
+    return this.#from.runs.includes(run) || this.runs.has(run);
   }
 
   #follow(reply: ChangesReply, nowMs: number): void {
@@ -222,7 +235,18 @@ export class Pull {
     if (this.#followed.every((prefix) => hasKey(prefixes, prefix))) this.#begun = begun;
     this.#followed = this.prefixes;
     this.#listing = undefined;
-    this.#isLevel = isFirst && !compares && this.since.dominates(this.#session);
+    this.#isLevel =
+      this.#confirmsCut(listing) || (isFirst && !compares && this.since.dominates(this.#session));
+  }
+
+  /**
+   * Whether a comparison has found no difference, and nothing else calls for a newer cut than the
+   * one that it has compared.
+   */
+  #confirmsCut(listing: Listing): boolean {
+    if (listing.known === undefined || !listing.isSame) return false;
+    if (listing === this.#overtaken || this.isMoved || this.#mustCompare) return false;
+    return [...this.receipts.values()].every(({ dot }) => this.since.covers(dot));
   }
 
   #checkDeleteHorizon({ floor }: ChangesReply, known: VersionVector): void {

@@ -66,6 +66,7 @@ export class Connector {
   #subject: string | undefined;
   #server = 0;
   #dialling: TokenInput | undefined;
+  #dialledAtMs = 0;
   /**
    * Set while the token function runs. `user`: it was called only to see if the user is still the
    * same. `again`: the token was asked for again meanwhile.
@@ -251,16 +252,19 @@ export class Connector {
     const { token, failure } = input;
     if (failure !== undefined && failure.code !== "VC_NOT_ALLOWED") return this.#fail(failure);
     this.#dialling = input;
+    this.#dialledAtMs = this.#core.nowMs;
     this.#core.effects.push({ type: "dial", server: this.#server, token });
   }
 
   #fail(failure: Failure, stays = false): void {
-    const { servers } = this.#core.config;
+    const { config, nowMs } = this.#core;
+    const { servers } = config;
     if (!stays) this.#unusable.set(this.#server, failure);
     this.#error = this.#errorAfter(failure);
     this.faults++;
     if (!stays) this.#server = (this.#server + 1) % servers;
-    this.#backoff.fail(servers);
+    // An attempt that a busy server has left waiting was a pause in itself.
+    this.#backoff.fail(servers, this.#dialling ? nowMs - this.#dialledAtMs : 0);
     if (failure.detail === "banned" && failure.code === "VC_NOT_ALLOWED")
       this.#backoff.pause(BANNED_MS);
     this.#close(true);

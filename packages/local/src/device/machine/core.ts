@@ -104,10 +104,14 @@ export class Backoff {
     return this.#core.isDue(this.#untilMs);
   }
 
-  /** @param round after so many failures, the pause doubles */
-  fail(round: number = 1): void {
+  /**
+   * @param round after so many failures, the pause doubles
+   * @param waitedMs how much of the pause has passed already
+   */
+  fail(round: number = 1, waitedMs: number = 0): void {
     const pauseMs = BACKOFF_MS_FIRST * 2 ** Math.floor(this.#failures++ / round);
     this.pause(Math.min(pauseMs, BACKOFF_MS_MAX / round));
+    this.#untilMs -= waitedMs;
   }
 
   pause(pauseMs: number): void {

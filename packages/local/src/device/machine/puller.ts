@@ -78,6 +78,8 @@ export class Puller {
   /** The stream that waits for changes, and the one with the pages of the pull. */
   #watch: Stream | undefined;
   #pages: Stream | undefined;
+  /** The digests that were asked for together with the changes that come before them. */
+  #digests: Stream | undefined;
   /** The connection on which the device has got all its receipts, and on which it has tried to. */
   #greeted: Connection | undefined;
   #tried: Connection | undefined;
@@ -173,7 +175,7 @@ export class Puller {
     if (this.#pull?.isStale(meta) || this.#pull?.prefixes.length === 0) this.discard();
     if (prefixes.length === 0) {
       this.#watch?.end();
-      this.#pages?.end();
+      this.#endPages();
       this.#onlineAt = this.#connector.faults;
       this.#doubt = this.error = undefined;
       this.#tried = connection;
@@ -227,10 +229,16 @@ export class Puller {
     const connector = this.#connector;
     const sizer = this.#sizer;
     const page = pull.page(sizer.bytes, greets);
+    if (page.wantsDigest && this.#digests !== undefined && !pull.overlay.hasHoles) {
+      this.#pages?.end();
+      this.#pages = this.#digests;
+      this.#digests = undefined;
+      this.#pages.require(page.session);
+    }
     const open = this.#pages;
     if (open?.connection === connection && open.answers(page))
       return this.#takePage(open, this.#sent(pull, connection, page, open.opened));
-    open?.end();
+    this.#endPages();
     const { config } = this.#core;
     const isNew = this.#greeted !== connection;
     const timeoutMs = isNew ? Math.min(config.timeoutMs, CATCH_UP_MS) : config.timeoutMs;
@@ -243,7 +251,15 @@ export class Puller {
     }
     const options = { connector, connection, sizer, timeoutMs, goesOn: pull.goesOn };
     this.#pages = new Stream(this.#core, request, options);
+    const digests = connection.hasStreams && pull.firstDigests(connection.hello.run, sizer.bytes);
+    if (digests) this.#digests = new Stream(this.#core, digests, options);
     this.#takePage(this.#pages, sent);
+  }
+
+  #endPages(): void {
+    this.#pages?.end();
+    this.#digests?.end();
+    this.#digests = undefined;
   }
 
   #takePage(pages: Stream, sent: Sent): void {
@@ -438,7 +454,7 @@ export class Puller {
       reading: this.#timekeeper.reading,
     };
     const { faults } = this.#connector;
-    this.#pages?.end();
+    this.#endPages();
     const { answered } = this;
     this.#core.store(
       (draft) => install(draft, pull, options),

@@ -4,6 +4,7 @@
  *
  * @see SPEC.md D-15, R-24
  */
+import type { VersionVector } from "@vclock/clock";
 import type { ChangesReply } from "@vclock/protocol";
 import { encodeStreamMessage, isComplete, UNTAKEN_MAX } from "@vclock/protocol/internal";
 import type { PageRequest } from "../cut/pull.js";
@@ -40,6 +41,8 @@ export class Stream {
   readonly #window: Window | undefined;
   #answers: Answer<ChangesReply>[] = [];
   #isOpen = true;
+  /** The clock that the next reply must cover, although the server was not asked for that. */
+  #awaited: VersionVector | undefined;
   #onAnswer: ((answer: Answer<ChangesReply>) => void) | undefined;
   /** When the last reply arrived, or was taken. */
   #activeAtMs: number;
@@ -95,6 +98,12 @@ export class Stream {
     return !request.wantsReceipts && isSameForm && isLevel && this.covers(request);
   }
 
+  /** Adds to the session of a request that has left. The stream ends if its reply falls short. */
+  require(session: VersionVector): void {
+    this.#awaited = session;
+    this.request = { ...this.request, session: this.request.session.merge(session) };
+  }
+
   /** Calls back with the next answer, at once if it has arrived. */
   take(done: (answer: Answer<ChangesReply>) => void): void {
     const answer = this.#answers.shift();
@@ -102,6 +111,12 @@ export class Stream {
     if (answer === undefined) return;
     const { nowMs } = this.#core;
     this.#activeAtMs = nowMs;
+    const awaited = this.#awaited;
+    this.#awaited = undefined;
+    if (awaited && !(answer.type === "reply" && answer.reply.clock.dominates(awaited))) {
+      this.end();
+      return done({ type: "disconnected" });
+    }
     if (answer.type !== "reply") return done(answer);
     this.#movePast(answer.reply, answer.bytes);
     done({ ...answer, tookMs: nowMs - this.opened.nowMs });

@@ -74,8 +74,8 @@ export class Waits {
     const isChecked = (this.#ofOutbox?.ticket ?? Infinity) <= answered && !isSuspect;
     if (isChecked || !hasPulls) this.#ofOutbox = undefined;
     this.#settle(connection, isSignedOut);
-    const isDrained = this.#core.state.pendingCount === 0;
-    const all = [this.#ofOutbox ?? [], isDrained ? [...this.#ofApp.values()] : []].flat();
+    // The cut must cover only what came before the call, so the read does not wait for the outbox.
+    const all = [this.#ofOutbox ?? [], hasPulls ? [...this.#ofApp.values()] : []].flat();
     const due = all.filter(({ ticket }) => ticket === undefined);
     if (due.length === 0) this.error = undefined;
     else if (!this.#isBusy && this.#backoff.isOver) this.#ask(due);
