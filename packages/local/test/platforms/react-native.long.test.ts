@@ -134,6 +134,8 @@ it.runIf(hasHermes && process.env["FULL"] !== undefined)(
     const client = await world.client();
     await client.update("a/title", "desk");
     await client.counter("a/n").add(1);
+    const compressed = "né 😀 ".repeat(500);
+    await client.update("b/long", compressed);
     const bundle = await readFile(join(app, "bundle.js"), "utf8");
     expect(await runOnHermes(app, bundle, world.port)).toEqual({
       lacking: expect.stringContaining("This runtime lacks crypto.getRandomValues, TextDecoder"),
@@ -142,6 +144,7 @@ it.runIf(hasHermes && process.env["FULL"] !== undefined)(
       entries: ["a/n=3", `a/rich=né 😀,${2n ** 60n},7,[object Object],-1.5`, "a/title=both"],
       text: "né 😀!",
       rows: ["milk", "tea"],
+      compressed,
     });
     const rich = ["né 😀", 2n ** 60n, Uint8Array.of(7), { at: new Date(5) }, -1.5];
     expect([await client.get("a/title"), await client.get("a/rich")]).toEqual(["both", rich]);

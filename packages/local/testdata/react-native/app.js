@@ -49,9 +49,10 @@ async function main() {
   await local.synced();
   const entries = [];
   for await (const { key, value } of local.entries("a/")) entries.push(`${key}=${value}`);
+  const compressed = await local.get("b/long");
   await local.close();
   const siblings = conflict.siblings.map(({ value }) => value).sort();
-  return { lacking, invalid, siblings, entries, text, rows };
+  return { lacking, invalid, siblings, entries, text, rows, compressed };
 }
 
 void main().then((result) => call("done", result));
