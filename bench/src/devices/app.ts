@@ -10,10 +10,14 @@ import { Cluster } from "../systems/vclock.js";
 import type { Workspace } from "../workspace.js";
 import { Crowd } from "./crowd.js";
 
-const SHARED = "shared/";
-/** Each user has a prefix, and all have one in common. */
-const KEYS = ["users/{sub}/", SHARED];
-export const PERMISSIONS = { app: { write: KEYS, watch: KEYS }, importer: { write: ["users/"] } };
+/** The space of an author and the audience. */
+const SHARED = "spaces/{app:author/shared}/";
+/** Each user also has a prefix. */
+const KEYS = ["users/{sub}/"];
+export const PERMISSIONS = {
+  app: { write: KEYS, watch: KEYS, spaces: "spaces/" },
+  importer: { write: ["users/"] },
+};
 export const KEYS_PER_USER = 10;
 
 /** How many devices sync for the first time at once. */
@@ -90,9 +94,14 @@ export class App {
     };
   };
 
-  /** A write is an edit on one device. It ends when so many others have it. */
+  /** A write is an edit on one device. It ends when so many members of its space have it. */
   audience(count: number): Connect {
     return async () => {
+      const owner = await connect({ ...this.#signIn("author"), timeoutMs: TIMEOUT_MS });
+      await inGroups(count, async (index) => {
+        await owner.update(`${SHARED}members/app:reader-${index}`, "reader");
+      });
+      await owner.close();
       const author = await this.#open("author", SHARED);
       const crowd = new Crowd(this.url);
       const arrivals = new Arrivals(count);
