@@ -4,11 +4,11 @@
  * times the server's CPU time, and the benchmark would measure that.
  */
 import { randomUUID } from "node:crypto";
+import { inflateRawSync } from "node:zlib";
 import { CausalContext, VersionVector } from "@vclock/clock";
 import {
   type ChangesReply,
   type ChangesRequest,
-  decodeClientReply,
   decodeHelloReply,
   encodeClientRequest,
   FrameDecoder,
@@ -16,6 +16,7 @@ import {
   ValueTag,
 } from "@vclock/protocol";
 import {
+  decodeDeviceReply,
   decodeStreamMessage,
   encodeStreamMessage,
   isComplete,
@@ -34,6 +35,8 @@ const CONNECT_TIMEOUT_MS = 8_000;
 const PAGE_BYTES = 65_536;
 /** The first window of a device's stream, and the smallest, to which it falls after that. */
 const WINDOW_BYTES = { first: 49_152, min: 8_192 };
+
+const inflate = (bytes: Uint8Array): Uint8Array => inflateRawSync(bytes);
 
 type Asked = Partial<ChangesRequest>;
 /**
@@ -171,7 +174,7 @@ class Device {
     };
     const take = (body: Uint8Array): void => {
       const message = steps
-        ? (decodeStreamMessage("streamEnd", body) ?? decodeClientReply(body))
+        ? (decodeStreamMessage("streamEnd", body) ?? decodeDeviceReply(body, inflate))
         : decodeHelloReply(body);
       if (message.type === "hello") {
         clearTimeout(timer);
@@ -227,6 +230,7 @@ class Device {
       timeoutMs: TIMEOUT_MS + waitMs,
       wantsReceipts,
       wantsDigest,
+      wantsCompression: true,
     });
   }
 }

@@ -9,7 +9,7 @@ import type { Batch } from "./store.js";
 export type ClientHandle = number;
 
 export type Input =
-  /** A request of a client. It is answered exactly once, or not at all after `clientGone`. */
+  /** A request of a client. It gets exactly one last reply, or none after `clientGone`. */
   | {
       readonly type: "request";
       readonly client: ClientHandle;
@@ -18,6 +18,11 @@ export type Input =
       readonly user?: string | undefined;
       /** That user's quota, for this request. Without it, there is no limit. */
       readonly storageBytes?: number | undefined;
+      /**
+       * Lets a request that waits for changes go on waiting after a complete reply, from that
+       * reply's `next`. It ends with a reply that is not standing, or with `clientGone`.
+       */
+      readonly mayStand?: boolean | undefined;
     }
   /** The client does not wait for answers any more. Its writes may still be made. */
   | { readonly type: "clientGone"; readonly client: ClientHandle }
@@ -130,6 +135,8 @@ export interface Envelope {
 export interface Reply {
   readonly client: ClientHandle;
   readonly reply: ClientReply;
+  /** Whether its request goes on waiting: see `mayStand` of a request. */
+  readonly isStanding?: boolean;
 }
 
 export interface End {

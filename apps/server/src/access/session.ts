@@ -164,6 +164,16 @@ export class Session {
     return waitMs;
   }
 
+  /** The same, but counts nothing and returns `false` if the reply would have to wait. */
+  admitNow(): boolean {
+    const user = this.#user;
+    const { limits } = this.#access;
+    if (user === UNRESTRICTED || this.#caller === undefined) return true;
+    if (limits.waitMs(user) > 0) return false;
+    limits.requested(user);
+    return true;
+  }
+
   /**
    * Counts an upload in pieces as one request. Its keys are not known yet.
    *

@@ -189,12 +189,13 @@ export class Admission {
   }
 
   /** Takes a reply of the replica. It is dropped if its client has left. */
-  reply({ client: handle, reply }: Reply): void {
+  reply(taken: Reply): void {
+    const { client: handle, reply } = taken;
     const client = this.#clients.get(handle);
-    if (client === undefined) return this.#checks.take({ client: handle, reply });
+    if (client === undefined) return this.#checks.take(taken);
     const waiting = client.waiting.get(reply.id);
     if (waiting === undefined) return;
-    const { request, since, replyBytes } = waiting;
+    const { request, since, replyBytes, stream } = waiting;
     const bytes = bytesOfReply(reply);
     // The reply is larger than the memory reserved for it: values grew meanwhile, or the size was
     // unknown. A read can be repeated when there is room.
@@ -204,17 +205,15 @@ export class Admission {
       !this.#isTooLarge(request, bytes) &&
       !this.#hasRoom(client, bytes, waiting)
     ) {
+      waiting.request = stream?.request ?? request;
       this.#awaitRoom(client, waiting, bytes);
       return;
     }
-    const { stream } = waiting;
     if (stream === undefined) {
       this.#forget(client, waiting);
       return this.#answer(client, request, since, reply, bytes);
     }
-    this.#endAsking(client, waiting);
-    waiting.giveUp = paused;
-    stream.sent(this.#send(client, request, since, reply, bytes), performance.now());
+    stream.sent(this.#send(client, request, since, reply, bytes), performance.now(), false);
     client.transport.changed?.();
   }
 
@@ -311,9 +310,31 @@ export class Admission {
       if (delayMs + pauseMs === 0) this.#start(client, waiting, request);
       else this.#delay(client, waiting, Math.max(delayMs, pauseMs));
     };
+    const pause = (): void => {
+      this.#endAsking(client, waiting);
+      waiting.giveUp = paused;
+    };
     const forget = (): void => this.#forget(client, waiting);
     const isAlone = this.#isAlone;
-    return new Stream(first, waiting.since, { session, outlet, isAlone, ask, forget });
+    return new Stream(first, waiting.since, { session, outlet, isAlone, ask, pause, forget });
+  }
+
+  /**
+   * The short way for an update that many devices follow: the request stays in the replica, and a
+   * device may see all that it follows.
+   */
+  #takeStanding(client: Client, waiting: Waiting, reply: ClientReply): boolean {
+    const { request, since, stream, check } = waiting;
+    const isSmall = reply.type === "changesReply" && bytesOfReply(reply) <= SMALL_BYTES;
+    if (!isSmall || stream?.passes(reply) !== true) {
+      this.#put(client, { type: "clientGone", client: check as ClientHandle });
+      return false;
+    }
+    const sent = client.transport.send(request, reply);
+    this.#count(client, request, since, outcomeOf(sent));
+    waiting.since = performance.now();
+    if (!stream.sent(sent, waiting.since, true)) client.transport.changed?.();
+    return true;
   }
 
   #delay(client: Client, waiting: Waiting, delayMs: number): void {
@@ -381,7 +402,8 @@ export class Admission {
       const ask = (step: SpaceStep, check: ClientHandle) =>
         this.#step(client, waiting, step, check);
       const logged = loggingMembership(steps, request, session.user.name, this.#parts.log);
-      this.#checks.start(waiting.check, { steps: logged, ask, done });
+      const takeStanding = (reply: ClientReply) => this.#takeStanding(client, waiting, reply);
+      this.#checks.start(waiting.check, { steps: logged, ask, takeStanding, done });
     }
   }
 
@@ -402,7 +424,8 @@ export class Admission {
     const denial = isWrite(request) ? session.denial(waiting.request) : undefined;
     const reply = request.type === "read" ? this.#parts.front()?.readNow(request) : denial;
     const { userName: user, storageBytes } = session;
-    const input = { client: check, request, user, storageBytes };
+    const mayStand = waiting.stream?.isWatch;
+    const input = { client: check, request, user, storageBytes, mayStand };
     if (reply === undefined) this.#put(client, { type: "request", ...input });
     return reply;
   }
@@ -436,8 +459,7 @@ export class Admission {
       ? tooLarge(this.#server, request, reply, replyTooLarge(this.#replyBytesMax))
       : reply;
     const sent = transport.send(request, session.show(request, allowed));
-    const outcome = sent.type === "errorReply" ? (sent.reason ?? sent.code) : "ok";
-    this.#count(client, request, since, outcome);
+    this.#count(client, request, since, outcomeOf(sent));
     return sent;
   }
 
@@ -499,7 +521,7 @@ export class Admission {
     const ids: number[] = [];
     for (const { request, check, giveUp, stream } of client.waiting.values()) {
       stream?.interrupt();
-      const reply = session.interrupt(request);
+      const reply = session.interrupt(stream?.request ?? request);
       if (reply === undefined) continue;
       if (check !== undefined)
         this.#put(client, { type: "cancel", client: check, ids: [request.id] });
@@ -514,6 +536,10 @@ export class Admission {
 
 function newPools(requestsMax: number, watchesMax: number): Pools {
   return { requests: new Pool(requestsMax), watches: new WatchPool(watchesMax) };
+}
+
+function outcomeOf(sent: ClientReply): string {
+  return sent.type === "errorReply" ? (sent.reason ?? sent.code) : "ok";
 }
 
 /** A stream between two replies waits outside the replica, and has nothing to cancel. */

@@ -31,6 +31,8 @@ export class SharedFrames {
 
 /** Compares by identity, which is fast. The replica gives the same objects to all followers. */
 function differOnlyInId(a: ChangesReply, b: ChangesReply): boolean {
+  // Only the copies of one reply have the same lists.
+  if (a.changes === b.changes && a.receipts === b.receipts && a.changes.length > 0) return true;
   const names = Object.keys(a) as (keyof ChangesReply)[];
   return (
     names.length === Object.keys(b).length &&

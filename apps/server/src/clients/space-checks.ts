@@ -1,6 +1,6 @@
 /**
- * Drives the requests that need a role in a space. Each check has its own client handle, so its
- * replies cannot be confused with others.
+ * Drives the requests that need a role in a space, and those of streams. Each check has its own
+ * client handle, so its replies cannot be confused with others.
  */
 import type { ClientReply } from "@vclock/protocol";
 import type { SpaceStep, SpaceSteps } from "@vclock/protocol/internal";
@@ -10,6 +10,11 @@ export interface SpaceCheck {
   readonly steps: SpaceSteps;
   /** Passes a step to the replica. @returns its reply, if it has one at once */
   readonly ask: (step: SpaceStep, handle: ClientHandle) => ClientReply | undefined;
+  /**
+   * Takes a reply whose request goes on waiting.
+   * @returns `false` if it has ended that request, and the steps must take the reply
+   */
+  readonly takeStanding: (reply: ClientReply) => boolean;
   readonly done: (reply: ClientReply) => void;
 }
 
@@ -22,9 +27,10 @@ export class SpaceChecks {
   }
 
   /** Takes a reply of the replica. It is dropped if its check has ended. */
-  take({ client: handle, reply }: Reply): void {
+  take({ client: handle, reply, isStanding = false }: Reply): void {
     const check = this.#running.get(handle);
-    if (check !== undefined) this.#advance(handle, check, check.steps.next(reply));
+    if (check === undefined || (isStanding && check.takeStanding(reply))) return;
+    this.#advance(handle, check, check.steps.next(reply));
   }
 
   /** Ends a check. @returns whether one of its requests is still waiting in the replica */

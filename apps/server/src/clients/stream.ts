@@ -4,7 +4,7 @@
  *
  * @see SPEC.md R-24
  */
-import type { ChangesRequest, ClientReply } from "@vclock/protocol";
+import type { ChangesReply, ChangesRequest, ClientReply } from "@vclock/protocol";
 import {
   ChangeStream,
   type Credit,
@@ -29,6 +29,8 @@ export interface StreamParts {
   readonly isAlone: boolean;
   /** Submits the request for the next reply, after at least this delay. */
   readonly ask: (request: ChangesRequest, nowMs: number, delayMs: number) => void;
+  /** Takes back the request for the last reply, and frees what it held. */
+  readonly pause: () => void;
   /** Frees all that the stream holds. */
   readonly forget: () => void;
 }
@@ -52,6 +54,15 @@ export class Stream {
     this.#askedAtMs = nowMs;
   }
 
+  get isWatch(): boolean {
+    return this.#position.isWatch;
+  }
+
+  /** The request for the next reply. */
+  get request(): ChangesRequest {
+    return this.#position.request(performance.now());
+  }
+
   /** The steps that give the next reply. */
   steps(request: ChangesRequest): SpaceSteps {
     const { session, isAlone } = this.#parts;
@@ -69,14 +80,31 @@ export class Stream {
     this.#state = "ended";
   }
 
-  /** Called after each reply, as it was sent. */
-  sent(reply: ClientReply, nowMs: number): void {
-    if (this.#state === "ended") return;
-    if (reply.type !== "changesReply") return this.#parts.forget();
-    const goesOn = this.#position.sent(reply, this.#parts.outlet.sentBytes(), nowMs);
-    if (!goesOn || this.#isLast) return this.#end();
-    this.#state = "paused";
-    this.resume(nowMs);
+  /** Whether a reply needs no steps. If so, it must be sent. */
+  passes(reply: ChangesReply): boolean {
+    return !this.#isLast && this.#check?.passes(reply) === true;
+  }
+
+  /**
+   * Called after each reply, as it was sent.
+   *
+   * @param isStanding whether its request is still in the replica
+   * @returns whether it stays there
+   */
+  sent(reply: ClientReply, nowMs: number, isStanding: boolean): boolean {
+    if (this.#state === "ended") return false;
+    const { session, outlet, pause, forget } = this.#parts;
+    if (reply.type !== "changesReply") forget();
+    else if (!this.#position.sent(reply, outlet.sentBytes(), nowMs) || this.#isLast) this.#end();
+    else if (isStanding && this.#hasRoom() && this.#dueMs() <= nowMs && session.admitNow()) {
+      this.#askedAtMs = nowMs;
+      return true;
+    } else {
+      this.#state = "paused";
+      pause();
+      this.resume(nowMs);
+    }
+    return false;
   }
 
   credit(credit: Credit): void {
@@ -85,14 +113,20 @@ export class Stream {
   }
 
   resume(nowMs: number): void {
-    const { session, outlet, ask } = this.#parts;
-    const position = this.#position;
-    if (this.#state !== "paused" || !position.hasCredit || outlet.isBacklogged()) return;
-    const rate = position.isWatch ? session.user.requestsPerSecond : undefined;
-    const pauseMs = rate === undefined ? 0 : 1_000 / (WATCH_SHARE * rate);
-    this.#askedAtMs = Math.max(nowMs, this.#askedAtMs + pauseMs);
+    if (this.#state !== "paused" || !this.#hasRoom()) return;
+    this.#askedAtMs = Math.max(nowMs, this.#dueMs());
     this.#state = "asking";
-    ask(position.request(this.#askedAtMs), nowMs, this.#askedAtMs - nowMs);
+    this.#parts.ask(this.#position.request(this.#askedAtMs), nowMs, this.#askedAtMs - nowMs);
+  }
+
+  #hasRoom(): boolean {
+    return this.#position.hasCredit && !this.#parts.outlet.isBacklogged();
+  }
+
+  /** When the next request may be made. */
+  #dueMs(): number {
+    const rate = this.isWatch ? this.#parts.session.user.requestsPerSecond : undefined;
+    return this.#askedAtMs + (rate === undefined ? 0 : 1_000 / (WATCH_SHARE * rate));
   }
 
   #end(): void {

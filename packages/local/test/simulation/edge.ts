@@ -20,6 +20,7 @@ import {
 } from "@vclock/protocol/internal";
 import { FORBIDDEN } from "./history.js";
 import { frameOf } from "./reply-frames.js";
+import type { Take } from "./servers.js";
 import { Streams } from "./streams.js";
 import { checkTimes } from "./time/check.js";
 import type { World } from "./world.js";
@@ -84,13 +85,13 @@ export class Edge {
       return frameOf(this.#world, short);
     };
     const streams = new Streams(this.#world, send, encode);
-    const ask = (asked: ClientRequest, take: (reply: ClientReply) => void): (() => void) => {
+    const ask = (asked: ClientRequest, take: Take, mayStand = true): (() => void) => {
       checkTimes(asked, this.#world);
       const observe = history.arrived(asked, user);
       if (isWrite(asked) && asked.isKept === true) echo?.arrived(asked);
-      const answer = (reply: ClientReply): void => {
+      const answer = (reply: ClientReply, isStanding = false): void => {
         observe(reply);
-        take(reply);
+        take(reply, isStanding);
       };
       if (!this.#allows(user, asked)) {
         answer(denial(name, asked.id));
@@ -99,17 +100,20 @@ export class Edge {
       const named = withPrivateWriter(user, canary.request?.(asked, this.#world) ?? asked);
       const request = isOlder ? withoutBatches(named) : named;
       let cancel = (): void => {};
-      cancel = servers.ask(name, request, user, (reply) => {
-        watches.delete(cancel);
-        answer(isWrite(asked) || this.#allows(user, asked) ? reply : denial(name, asked.id));
-      });
+      const answered: Take = (reply, isStanding) => {
+        if (!isStanding) watches.delete(cancel);
+        if (isWrite(asked) || this.#allows(user, asked)) return answer(reply, isStanding);
+        cancel();
+        answer(denial(name, asked.id));
+      };
+      cancel = servers.ask(name, request, user, answered, mayStand);
       if (!isWrite(asked)) watches.add(cancel);
       return cancel;
     };
     const submit = (body: Uint8Array): void => {
       const asked = decodeClientRequest(body);
       if (asked.type === "changes" && asked.window !== undefined) streams.open(asked, ask);
-      else ask(asked, (reply) => send(encode(reply)));
+      else ask(asked, (reply) => send(encode(reply)), false);
     };
     return {
       hello: canary.hello?.(hello) ?? hello,

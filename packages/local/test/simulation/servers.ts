@@ -1,5 +1,6 @@
 /** Real replicas with faults, as devices see them: a cluster, or sites. */
 import type { ClientReply, ClientRequest, ServerHello } from "@vclock/protocol";
+import type { Reply } from "@vclock/replica";
 import type { Random, Setup } from "@vclock/simulation";
 import { drawSwarm } from "@vclock/simulation/internal";
 
@@ -14,7 +15,7 @@ export abstract class Servers {
   /** The server that stays down when the others heal. */
   dead: string | undefined;
   protected readonly random: Random;
-  readonly #waiting = new Map<number, (reply: ClientReply) => void>();
+  readonly #waiting = new Map<number, Take>();
   #handles = 0;
 
   /** @param storageBytes the quota of each user, which a run may change */
@@ -55,28 +56,31 @@ export abstract class Servers {
     name: string,
     request: ClientRequest,
     user: string,
-    take: (reply: ClientReply) => void,
+    take: Take,
+    mayStand = false,
   ): () => void {
     const client = ++this.#handles;
     this.#waiting.set(client, take);
-    this.put(name, { type: "request", client, request, user, storageBytes: this.storageBytes });
+    const { storageBytes } = this;
+    this.put(name, { type: "request", client, request, user, storageBytes, mayStand });
     return () => {
       if (this.#waiting.delete(client)) this.put(name, { type: "clientGone", client });
     };
   }
 
   /** Takes the replies out of the effects of a step. */
-  protected intercept<E extends { replies: readonly { client: number; reply: ClientReply }[] }>(
-    effects: E,
-  ): E {
-    for (const { client, reply } of effects.replies) {
+  protected intercept<E extends { replies: readonly Reply[] }>(effects: E): E {
+    for (const { client, reply, isStanding = false } of effects.replies) {
       const take = this.#waiting.get(client);
-      this.#waiting.delete(client);
-      take?.(reply);
+      if (!isStanding) this.#waiting.delete(client);
+      take?.(reply, isStanding);
     }
     return { ...effects, replies: [] };
   }
 }
+
+/** @param isStanding whether the request goes on waiting */
+export type Take = (reply: ClientReply, isStanding: boolean) => void;
 
 export type Input =
   | {
@@ -85,6 +89,7 @@ export type Input =
       request: ClientRequest;
       user: string;
       storageBytes: number | undefined;
+      mayStand: boolean;
     }
   | { readonly type: "clientGone"; client: number };
 

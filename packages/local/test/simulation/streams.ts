@@ -1,10 +1,11 @@
 /** The streams of changes on one connection. They run the real `ChangeStream` and `StreamCheck`. */
 import type { ChangesRequest, ClientReply } from "@vclock/protocol";
 import { ChangeStream, decodeStreamMessage, encodeStreamMessage } from "@vclock/protocol/internal";
+import type { Take } from "./servers.js";
 import type { World } from "./world.js";
 
-/** Gets the reply to a plain request. @returns cancels it */
-export type Ask = (request: ChangesRequest, take: (reply: ClientReply) => void) => () => void;
+/** Gets the replies to a plain request, which may stand. @returns cancels it */
+export type Ask = (request: ChangesRequest, take: Take) => () => void;
 
 interface Running {
   readonly position: ChangeStream;
@@ -53,14 +54,16 @@ export class Streams {
 
   #ask(id: number, running: Running): void {
     const { position } = running;
-    running.cancel = running.ask(position.request(this.#world.nowMs), (reply) => {
+    running.cancel = running.ask(position.request(this.#world.nowMs), (reply, isStanding) => {
       if (this.#running.get(id) !== running) return;
       const frame = this.#encode(reply);
-      running.cancel = undefined;
       this.#send(frame);
       if (reply.type !== "changesReply") return void this.#running.delete(id);
       if (!position.sent(reply, frame.length, this.#world.nowMs)) return this.#end(id);
       this.#world.history.count(position.isWatch ? "streamed change" : "streamed page");
+      if (isStanding && position.hasCredit) return this.#world.history.count("standing reply");
+      running.cancel?.();
+      running.cancel = undefined;
       if (position.hasCredit) this.#ask(id, running);
     });
   }

@@ -11,6 +11,11 @@ import { isComplete } from "../messages/change-cursor.js";
 import type { ChangesReply, ChangesRequest } from "../messages/client-messages.js";
 import { type Credit, UNTAKEN_MAX } from "./stream-messages.js";
 
+/** Whether a watch can go on after a reply. The reply is empty only at the end of the wait. */
+export function continuesWatch(reply: ChangesReply): boolean {
+  return isComplete(reply) && (reply.changes.length > 0 || (reply.receipts?.length ?? 0) > 0);
+}
+
 export class ChangeStream {
   readonly isWatch: boolean;
   readonly #first: ChangesRequest;
@@ -52,14 +57,12 @@ export class ChangeStream {
    * @returns whether the stream goes on
    */
   sent(reply: ChangesReply, bytes: number, nowMs: number): boolean {
-    const { changes, receipts = [], next, clock } = reply;
+    const { next, clock } = reply;
     const session = this.#last.session?.merge(clock) ?? clock;
     this.#last = { since: next, session, wantsReceipts: undefined };
     this.#untaken.push(bytes);
     this.#untakenBytes += bytes;
-    if (!this.isWatch) return !isComplete(reply);
-    // The reply to a watch is empty only at the end of its wait.
-    return isComplete(reply) && changes.length + receipts.length > 0 && nowMs < this.#untilMs;
+    return this.isWatch ? continuesWatch(reply) && nowMs < this.#untilMs : !isComplete(reply);
   }
 
   /** @returns whether the stream goes on */

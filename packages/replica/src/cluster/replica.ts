@@ -210,8 +210,8 @@ export class Replica {
   }
 
   readonly #inputs: Handlers<Input> = {
-    request: ({ client, request, user, storageBytes }) =>
-      this.#requests.accept({ type: "client", client, user, storageBytes }, request),
+    request: ({ client, request, user, storageBytes, mayStand }) =>
+      this.#requests.accept({ type: "client", client, user, storageBytes, mayStand }, request),
     clientGone: ({ client }) => this.#requests.table.clientGone(client),
     cancel: ({ client, ids }) => this.#requests.table.cancel(client, ids),
     peerUp: ({ peer, node, run, capabilities = [] }) => {

@@ -9,8 +9,14 @@
  * @see SPEC.md R-10
  */
 import { type NodeId, VersionVector } from "@vclock/clock";
-import type { ChangedKey, ChangesRequest } from "@vclock/protocol";
-import { bytesSent, isReceiptKey, prefixesOf, receiptPrefix } from "@vclock/protocol/internal";
+import type { ChangedKey, ChangesReply, ChangesRequest } from "@vclock/protocol";
+import {
+  bytesSent,
+  continuesWatch,
+  isReceiptKey,
+  prefixesOf,
+  receiptPrefix,
+} from "@vclock/protocol/internal";
 import { StoreError } from "../errors.js";
 import { bytesOfValues } from "../state/container.js";
 import type { Core } from "../state/core.js";
@@ -20,12 +26,14 @@ import { RecentChanges } from "./recent-changes.js";
 import type { RequestTable } from "./request-table.js";
 import { deviceReply } from "./replies/device-reply.js";
 import { pageBytes, shown } from "./replies/shown.js";
+import { SharedReplies } from "./shared-replies.js";
 import { type WaitingRequest, whenDone } from "./waiting-request.js";
 
 /** The overhead of a key beside its values, used only to limit the size of a reply. */
 const KEY_OVERHEAD_BYTES = 64;
-/** Before the next batch: the most answers, index entries that they read, and bytes in them. */
-const ANSWERS_MAX = 64;
+/** Before the next batch: the most answers, walks for them, index entries read, and bytes. */
+const ANSWERS_MAX = 1_024;
+const WALKS_MAX = 64;
 const ANSWER_ENTRIES_MAX = 16_000;
 const ANSWER_BYTES_MAX = 16 << 20;
 /**
@@ -46,19 +54,21 @@ const RETURN_MS = 1_000;
 
 /**
  * The requests for changes: *due* ones wait for a moment when no batch is in flight, *idle* ones
- * for a change.
+ * for a change. One that has waited for a change keeps its place by prefix until it is done.
  */
 export class Changes {
   readonly #core: Core;
   readonly #table: RequestTable;
   readonly #due = new Set<WaitingRequest>();
-  /** With the prefixes that each of them follows. */
-  readonly #idle = new Map<WaitingRequest, readonly string[]>();
-  /** The idle requests by prefix, and the lengths of these prefixes. */
+  /** Those that wait, or have waited, for a change, with the prefixes that each of them follows. */
+  readonly #watching = new Map<WaitingRequest, readonly string[]>();
+  /** The same by prefix, and the lengths of these prefixes. */
   readonly #byPrefix = new Map<string, Set<WaitingRequest>>();
   readonly #lengths = new Set<number>();
   readonly #prefixDots = new PrefixDots();
   readonly #recent = new RecentChanges();
+  readonly #shared = new SharedReplies(this.#recent);
+  #count = 0;
   /** A durable clock up to which nothing has changed for the idle ones. */
   #lookedAt = VersionVector.empty;
   #wokenAtMs = Number.NEGATIVE_INFINITY;
@@ -67,7 +77,8 @@ export class Changes {
    * server can encode it once.
    */
   readonly #shown = new Map<string, ChangedKey>();
-  /** The index entries, and the size of the values, of the answers since the store became idle. */
+  /** The walks, index entries and size of the values of the answers since the store became idle. */
+  #walks = 0;
   #answerEntries = 0;
   #answerBytes = 0;
   /**
@@ -82,7 +93,7 @@ export class Changes {
   }
 
   get count(): number {
-    return this.#due.size + this.#idle.size;
+    return this.#count;
   }
 
   get waitsForIdleStore(): boolean {
@@ -93,9 +104,11 @@ export class Changes {
   add(waiting: WaitingRequest): void {
     waiting.wait = { type: "idleStore" };
     this.hasFollowers = true;
+    this.#count++;
     whenDone(waiting, () => {
+      this.#count--;
       this.#due.delete(waiting);
-      this.#endIdle(waiting);
+      this.#endWatch(waiting);
     });
     this.#due.add(waiting);
   }
@@ -104,21 +117,23 @@ export class Changes {
   onStoreIdle(): void {
     this.#wake();
     let answers = 0;
+    this.#walks = 0;
     this.#answerEntries = 0;
     this.#answerBytes = 0;
     for (const waiting of this.#due) {
       if (++answers > ANSWERS_MAX || this.#answerBytes >= ANSWER_BYTES_MAX) break;
-      if (this.#answerEntries >= ANSWER_ENTRIES_MAX) break;
+      if (this.#walks >= WALKS_MAX || this.#answerEntries >= ANSWER_ENTRIES_MAX) break;
       this.#due.delete(waiting);
       this.#table.guard(waiting, () => this.#answer(waiting));
     }
     if (this.#shown.size > 0) this.#shown.clear();
+    this.#shared.clear();
   }
 
   /** The time to wait for a change is up. */
   expired(waiting: WaitingRequest, since: VersionVector): void {
-    const next = this.#idle.has(waiting) ? this.#lookedAt : since;
-    this.#reply(waiting, [], next, next);
+    const next = this.#due.has(waiting) ? since : this.#lookedAt;
+    this.#table.finish(waiting, this.#replyOf(waiting.request as ChangesRequest, [], next, next));
   }
 
   /**
@@ -127,43 +142,44 @@ export class Changes {
    */
   #wake(): void {
     const { clock } = this.#core.state.durable;
-    const isFollowed = this.#idle.size > 0 || this.#core.nowMs < this.#wokenAtMs + RETURN_MS;
+    const isFollowed = this.#watching.size > 0 || this.#core.nowMs < this.#wokenAtMs + RETURN_MS;
+    const woken = new Set<Iterable<WaitingRequest> | undefined>();
     try {
       for (const [node, until] of isFollowed ? clock : []) {
         const after = this.#lookedAt.get(node);
         if (after >= until) continue;
         const entries = changedBetween(this.#core, node, after, until);
-        if (entries.length >= this.#core.tuning.pullEntriesMax) this.#makeDue(this.#idle.keys());
+        if (entries.length >= this.#core.tuning.pullEntriesMax) woken.add(this.#watching.keys());
         else this.#recent.add(node, after, until, entries);
         for (const { key } of entries)
-          for (const length of this.#lengths)
-            this.#makeDue(this.#byPrefix.get(key.slice(0, length)));
+          for (const length of this.#lengths) woken.add(this.#byPrefix.get(key.slice(0, length)));
       }
     } catch (error) {
       if (!(error instanceof StoreError)) throw error;
-      this.#makeDue(this.#idle.keys());
+      woken.add(this.#watching.keys());
     }
+    for (const same of woken) this.#makeDue(same);
     this.#lookedAt = clock;
   }
 
-  #makeDue(idle: Iterable<WaitingRequest> = []): void {
-    for (const waiting of idle) {
-      this.#endIdle(waiting);
+  #makeDue(woken: Iterable<WaitingRequest> = []): void {
+    for (const waiting of woken) {
+      if (this.#due.has(waiting)) continue;
       this.#wokenAtMs = this.#core.nowMs;
       waiting.wait = { type: "change", since: this.#lookedAt };
       this.#due.add(waiting);
     }
   }
 
-  #endIdle(waiting: WaitingRequest): void {
-    const prefixes = this.#idle.get(waiting);
+  #endWatch(waiting: WaitingRequest): void {
+    const prefixes = this.#watching.get(waiting);
     if (prefixes === undefined) return;
-    this.#idle.delete(waiting);
+    this.#watching.delete(waiting);
     for (const prefix of prefixes) {
       const same = this.#byPrefix.get(prefix);
       if (same?.delete(waiting) === true && same.size === 0) this.#byPrefix.delete(prefix);
     }
-    if (this.#idle.size === 0) this.#lengths.clear();
+    if (this.#watching.size === 0) this.#lengths.clear();
   }
 
   #answer(waiting: WaitingRequest): void {
@@ -173,21 +189,37 @@ export class Changes {
     const { wait } = waiting;
     const since = wait.type === "change" ? wait.since : request.since;
     if (since === undefined) {
-      this.#reply(waiting, [], clock, clock);
+      this.#table.finish(waiting, this.#replyOf(request, [], clock, clock));
       return;
     }
-    const prefixes = followed(request);
-    const { changes, next } = this.#walk(request, prefixes, since);
-    for (const { versions } of changes) this.#answerBytes += bytesOfValues(versions);
-    const isIdle = changes.length === 0 && next.dominates(clock);
+    const prefixes = this.#watching.get(waiting) ?? followed(request);
     const untilMs = endOfWait(request, waiting.arrivedMs);
-    if (!isIdle || untilMs <= core.nowMs) {
-      this.#reply(waiting, changes, next, clock);
-      return;
+    const mayWait = untilMs > core.nowMs;
+    const make = (): ChangesReply | undefined => {
+      const { changes, next } = this.#walk(request, prefixes, since);
+      const isIdle = mayWait && changes.length === 0 && next.dominates(clock);
+      this.#walks++;
+      for (const { versions } of changes) this.#answerBytes += bytesOfValues(versions);
+      return isIdle ? undefined : this.#replyOf(request, changes, next, clock);
+    };
+    // Only requests that were woken together have the same `since`.
+    const isShared = wait.type === "change" && this.#watching.size > 1;
+    const reply = isShared
+      ? this.#shared.replyTo(request, prefixes, { since, clock }, make)
+      : make();
+    if (reply !== undefined) {
+      const { origin } = waiting;
+      if (!(origin.type === "client" && origin.mayStand && mayWait && continuesWatch(reply)))
+        return this.#table.finish(waiting, reply);
+      core.outbox.standingReply(origin.client, reply);
     }
-    waiting.wait = { type: "change", since: next };
+    waiting.wait = { type: "change", since: clock };
     this.#table.waitUntil(waiting, untilMs);
-    this.#idle.set(waiting, prefixes);
+    if (!this.#watching.has(waiting)) this.#beginWatch(waiting, prefixes);
+  }
+
+  #beginWatch(waiting: WaitingRequest, prefixes: readonly string[]): void {
+    this.#watching.set(waiting, prefixes);
     for (const prefix of prefixes) {
       const same = this.#byPrefix.get(prefix) ?? new Set();
       this.#byPrefix.set(prefix, same.add(waiting));
@@ -262,14 +294,13 @@ export class Changes {
     return change;
   }
 
-  #reply(
-    waiting: WaitingRequest,
+  #replyOf(
+    request: ChangesRequest,
     changes: readonly ChangedKey[],
     next: VersionVector,
     clock: VersionVector,
-  ): void {
+  ): ChangesReply {
     const { state, config } = this.#core;
-    const request = waiting.request as ChangesRequest;
     const { id, unmerged, device } = request;
     const floor = state.forgotten.horizon;
     const server = config.name;
@@ -283,7 +314,7 @@ export class Changes {
       server,
       unmerged,
     } as const;
-    this.#table.finish(waiting, device ? deviceReply(this.#core, request, device, reply) : reply);
+    return device ? deviceReply(this.#core, request, device, reply) : reply;
   }
 }
 

@@ -12,7 +12,11 @@ export type Origin = {
   readonly user?: string | undefined;
   readonly storageBytes?: number | undefined;
 } & (
-  | { readonly type: "client"; readonly client: ClientHandle }
+  | {
+      readonly type: "client";
+      readonly client: ClientHandle;
+      readonly mayStand?: boolean | undefined;
+    }
   | {
       readonly type: "peer";
       readonly peer: string;

@@ -25,6 +25,11 @@ export class Outbox {
     this.#replies.push({ client, reply });
   }
 
+  /** A reply whose request goes on waiting. */
+  standingReply(client: ClientHandle, reply: ClientReply): void {
+    this.#replies.push({ client, reply, isStanding: true });
+  }
+
   note(level: Note["level"], event: string, fields: Note["fields"] = {}): void {
     this.#notes.push({ level, event, fields });
   }

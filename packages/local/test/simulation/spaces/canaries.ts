@@ -1,7 +1,7 @@
 /** Each breaks one rule of spaces. The simulation must find that Bob gets a secret. */
 import { CausalContext } from "@vclock/clock";
 import type { ClientReply, ClientRequest, Version } from "@vclock/protocol";
-import { isWrite, roleIn } from "@vclock/protocol/internal";
+import { isWrite, roleIn, StreamCheck } from "@vclock/protocol/internal";
 import { State } from "../../../src/device/state.js";
 import { BOBS_KEY, type Checking } from "./edge.js";
 import type { SpaceCanary } from "./run.js";
@@ -65,6 +65,18 @@ export const SPACE_CANARIES: readonly (readonly [string, number, SpaceCanary])[]
     {
       step: (request, { replies: [first, second] }) =>
         first && second && request.type === "read" && request.key === BOBS_KEY ? first : request,
+    },
+  ],
+  [
+    "a stream reads the role only for its first reply",
+    1,
+    {
+      patch: () => {
+        const passes = Object.getOwnPropertyDescriptor(StreamCheck.prototype, "passes");
+        StreamCheck.prototype.passes = () => true;
+        return () =>
+          Object.defineProperty(StreamCheck.prototype, "passes", passes as PropertyDescriptor);
+      },
     },
   ],
   [

@@ -2,6 +2,7 @@
  * The admission step of a server, for users who have nothing but spaces. It runs the real check.
  */
 import {
+  type ChangesReply,
   type ChangesRequest,
   type ClientReply,
   type ClientRequest,
@@ -9,7 +10,6 @@ import {
   encodeClientReply,
 } from "@vclock/protocol";
 import {
-  type Applicant,
   checkSpaces,
   endsAccess,
   isWrite,
@@ -18,13 +18,13 @@ import {
   spaceKeyOf,
   type SpaceRequest,
   type SpaceStep,
-  type SpaceSteps,
   StreamCheck,
   type WriteRequest,
 } from "@vclock/protocol/internal";
 import { Violation } from "@vclock/simulation";
 import { type Accepted, capabilitiesOf, withPrivateWriter } from "../edge.js";
 import { frameOf } from "../reply-frames.js";
+import type { Take } from "../servers.js";
 import { type Ask, Streams } from "../streams.js";
 import type { World } from "../world.js";
 
@@ -46,6 +46,11 @@ export const BACKEND = "backend";
 export interface Checking {
   readonly asked: ClientRequest;
   readonly replies: readonly ClientReply[];
+}
+
+/** The requests of one stream share a check. */
+interface Streaming {
+  check: StreamCheck | undefined;
 }
 
 /** Where a canary can break a rule. */
@@ -91,28 +96,19 @@ export class SpaceEdge {
     };
   }
 
-  /** The requests of one stream share a check. */
   #streamOf(server: string, user: string): Ask {
-    let check: StreamCheck | undefined;
-    const stepsOf = (asked: ClientRequest, applicant: Applicant): SpaceSteps => {
-      check ??= new StreamCheck(asked as ChangesRequest, applicant);
-      return check.steps(asked as ChangesRequest);
-    };
-    return (request, take) => {
-      this.ask(server, user, request, take, stepsOf);
-      return () => {};
-    };
+    const stream: Streaming = { check: undefined };
+    return (request, take) => this.ask(server, user, request, take, stream);
   }
 
-  /** A server that is down never replies. */
+  /** A server that is down never replies. @returns cancels its step at the replica */
   ask(
     server: string,
     user: string,
     given: ClientRequest,
-    take: (reply: ClientReply) => void,
-    stepsOf = (asked: ClientRequest, applicant: Applicant): SpaceSteps =>
-      checkSpaces(asked as SpaceRequest, applicant),
-  ): void {
+    take: Take,
+    stream?: Streaming,
+  ): () => void {
     const { servers, random, history } = this.#world;
     const asked = withPrivateWriter(user, this.#hooks.asked?.(given) ?? given);
     const names = namesIn(asked).filter(spaceKeyOf);
@@ -128,10 +124,16 @@ export class SpaceEdge {
       mayWrite: () => true,
       isBanned: () => false,
     };
-    const steps = stepsOf(asked, applicant);
+    const check = stream && (stream.check ??= new StreamCheck(asked as ChangesRequest, applicant));
+    const steps =
+      check?.steps(asked as ChangesRequest) ?? checkSpaces(asked as SpaceRequest, applicant);
+    let cancel = (): void => {};
     const checking = { asked, replies: [] as ClientReply[] };
     const run = servers.identity(server)?.run;
-    const answered = (reply: ClientReply): void => {
+    const answered = (reply: ClientReply, isStanding = false): void => {
+      if (isStanding && check?.passes(reply as ChangesReply))
+        return take(this.#shown(user, reply), true);
+      cancel();
       checking.replies.push(reply);
       const next = steps.next(this.#hooks.reply?.(reply, checking) ?? reply);
       // Other operations can arrive between two steps.
@@ -141,13 +143,15 @@ export class SpaceEdge {
       if (servers.identity(server)?.run !== run) return;
       if (next.done) {
         if (next.value.type === "writeReply") this.#confirmed(user, asked as WriteRequest);
-        return take(this.#shown(user, next.value));
+        return take(this.#shown(user, next.value), false);
       }
       const step = this.#hooks.step?.(next.value, checking) ?? next.value;
       if (step.type.endsWith("Reply")) return answered(step as ClientReply);
       const needsRoom = step.type === "update" && !endsAccess(step.key, step.value);
-      if (!(needsRoom && this.full.has(user)))
-        return void servers.ask(server, step as ClientRequest, user, answered);
+      if (!(needsRoom && this.full.has(user))) {
+        cancel = servers.ask(server, step as ClientRequest, user, answered, check !== undefined);
+        return;
+      }
       history.count("quota");
       const error = {
         code: "store-full",
@@ -159,6 +163,7 @@ export class SpaceEdge {
       answered({ type: "errorReply", id: step.id, dot: undefined, ...error, ...who });
     };
     advance(steps.next());
+    return () => cancel();
   }
 
   #confirmed(user: string, request: WriteRequest): void {

@@ -18,7 +18,7 @@ export class StreamCheck {
   readonly #applicant: Applicant | undefined;
   /** The keys that decide the roles. `undefined` if a reply may not show that they have changed. */
   #roleKeys: ReadonlySet<string> | undefined;
-  /** The roles sufficed at a clock that covers this one. */
+  /** `next` of the last reply. The roles sufficed at a clock that covers it. */
   #checked: VersionVector | undefined;
 
   /** @param applicant `undefined` if the request needs no role */
@@ -33,11 +33,24 @@ export class StreamCheck {
     if (applicant === undefined) return yield request;
     if (this.#checked === undefined) return yield* this.#read(request, applicant, undefined);
     const reply = yield request;
-    if (reply.type !== "changesReply") return reply;
-    if (!this.#keepsRoles(request, reply, this.#checked))
-      return yield* this.#read(request, applicant, reply);
-    this.#checked = reply.clock;
-    return reply;
+    if (reply.type !== "changesReply" || this.passes(reply)) return reply;
+    return yield* this.#read(request, applicant, reply);
+  }
+
+  /**
+   * Whether the stream's next reply shows that the roles still suffice. If so, it counts as
+   * checked. Otherwise it must go to the steps that have asked for it.
+   */
+  passes(reply: GatheredReply): boolean {
+    if (this.#applicant === undefined) return true;
+    const { changes, next, clock, newest = clock, floor } = reply;
+    const roleKeys = this.#roleKeys;
+    const checked = this.#checked;
+    if (roleKeys === undefined || checked === undefined) return false;
+    if (changes.some(({ key }) => roleKeys.has(key))) return false;
+    if (!checked.dominates(floor) || !next.dominates(newest)) return false;
+    this.#checked = next;
+    return true;
   }
 
   /** Checks a request like any other. @param known its reply, if it has one already */
@@ -55,18 +68,8 @@ export class StreamCheck {
       if (reply.type === "readReply" && hasTtl(reply)) this.#roleKeys = undefined;
       next = steps.next(reply);
     }
-    if (next.value.type === "changesReply") this.#checked = next.value.clock;
+    if (next.value.type === "changesReply") this.#checked = next.value.next;
     return next.value;
-  }
-
-  #keepsRoles(request: ChangesRequest, reply: GatheredReply, checked: VersionVector): boolean {
-    const { since } = request;
-    const { changes, receipts = [], next, clock, newest = clock, floor } = reply;
-    const roleKeys = this.#roleKeys;
-    if (roleKeys === undefined || since === undefined) return false;
-    // With a receipt, the user may have changed their own role.
-    if (receipts.length > 0 || changes.some(({ key }) => roleKeys.has(key))) return false;
-    return checked.dominates(since) && since.dominates(floor) && next.dominates(newest);
   }
 }
 
