@@ -34,7 +34,7 @@ const CONNECT_TIMEOUT_MS = 8_000;
 
 const PAGE_BYTES = 65_536;
 /** The first window of a device's stream, and the smallest, to which it falls after that. */
-const WINDOW_BYTES = { first: 49_152, min: 8_192 };
+const WINDOW_BYTES = { first: 49_152, min: 16_384 };
 
 const inflate = (bytes: Uint8Array): Uint8Array => inflateRawSync(bytes);
 

@@ -242,7 +242,7 @@ export class Clients {
   }
 
   #drained(connected: Connected): void {
-    this.#balance(connected);
+    if (connected.client.heldBytes > 0 || connected.connection.isHeld) this.#balance(connected);
     if (!connected.wasBacklogged) return;
     connected.wasBacklogged = false;
     for (const { stream } of connected.client.waiting.values()) stream?.resume(performance.now());

@@ -47,8 +47,20 @@ export function isSame(a: unknown, b: unknown): boolean {
 }
 
 function withId(frame: Uint8Array, formerId: number, id: number): Uint8Array {
-  const rest = frame.subarray(ID_AT + pack(formerId).length);
-  const copy = Buffer.concat([frame.subarray(0, ID_AT), pack(id), rest]);
+  const head = packedId(id);
+  const rest = frame.subarray(ID_AT + packedId(formerId).length);
+  const copy = Buffer.allocUnsafe(ID_AT + head.length + rest.length);
   copy.writeUInt32BE(copy.length - FRAME_HEADER_BYTES);
+  copy[ID_AT - 2] = frame[ID_AT - 2] as number;
+  copy[ID_AT - 1] = frame[ID_AT - 1] as number;
+  copy.set(head, ID_AT);
+  copy.set(rest, ID_AT + head.length);
   return copy;
+}
+
+/** Spares the encoder for the ids that devices have. */
+function packedId(id: number): ArrayLike<number> {
+  if (id < 0x80) return [id];
+  if (id <= 0xff) return [0xcc, id];
+  return id <= 0xffff ? [0xcd, id >> 8, id & 0xff] : pack(id);
 }

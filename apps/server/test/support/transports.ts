@@ -153,7 +153,7 @@ export class Caller {
     private readonly server: RunningServer,
     private readonly token: string,
     readonly transport: Transport,
-    private readonly socket: TestClient | undefined,
+    readonly socket: TestClient | undefined,
   ) {
     onTestFinished(() => this.leave());
   }

@@ -132,7 +132,8 @@ export class Stream {
 
   #arrived(answer: Answer<ChangesReply>): void {
     if (this.#isOpen || this.#onAnswer) this.#answers.push(answer);
-    if (answer.type === "reply") this.#window?.carried(answer.bytes, this.#core.nowMs);
+    if (answer.type === "reply")
+      this.#window?.carried(answer.bytes, this.#core.nowMs, this.#sizer.bytes);
     if (answer.type !== "reply" || this.#window === undefined) this.#isOpen = false;
     if (this.#onAnswer) this.take(this.#onAnswer);
   }

@@ -8,7 +8,9 @@
 const SPAN_MS = 1_000;
 /** A link may carry its first bytes faster than the rest, so a shorter time counts as this. */
 const SPAN_MS_MIN = 125;
-const BYTES_MIN = 8 * 1024;
+/** The window has at least a share of a page, up to this, so that credits are rare. */
+const FLOOR_BYTES_MAX = 16 * 1024;
+const FLOOR_PAGES = 0.25;
 const BYTES_MAX = 1024 * 1024;
 
 export class Window {
@@ -22,11 +24,12 @@ export class Window {
     this.#sinceMs = nowMs;
   }
 
-  carried(bytes: number, nowMs: number): void {
+  carried(bytes: number, nowMs: number, pageBytes: number): void {
     this.#carried += bytes;
     const tookMs = Math.max(nowMs - this.#sinceMs, SPAN_MS_MIN);
     const inSpan = Math.ceil((this.#carried * SPAN_MS) / tookMs);
-    this.bytes = Math.min(Math.max(inSpan, BYTES_MIN), BYTES_MAX);
+    const floor = Math.min(Math.ceil(FLOOR_PAGES * pageBytes), FLOOR_BYTES_MAX);
+    this.bytes = Math.min(Math.max(inSpan, floor), BYTES_MAX);
     if (tookMs <= SPAN_MS) return;
     this.#sinceMs = nowMs - SPAN_MS;
     this.#carried = inSpan;
