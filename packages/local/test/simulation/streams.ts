@@ -7,6 +7,22 @@ import type { World } from "./world.js";
 /** Gets the replies to a plain request, which may stand. @returns cancels it */
 export type Ask = (request: ChangesRequest, take: Take) => () => void;
 
+/** A simulated server may reply before the request can be cancelled. A real one replies later. */
+export function repliesLater(
+  world: World,
+  ask: (take: Take) => () => void,
+  take: Take,
+): () => void {
+  let isCancelled = false;
+  const cancel = ask((reply, isStanding) =>
+    world.after(0, () => isCancelled || take(reply, isStanding)),
+  );
+  return () => {
+    isCancelled = true;
+    cancel();
+  };
+}
+
 interface Running {
   readonly position: ChangeStream;
   readonly ask: Ask;
@@ -54,8 +70,8 @@ export class Streams {
 
   #ask(id: number, running: Running): void {
     const { position } = running;
-    running.cancel = running.ask(position.request(this.#world.nowMs), (reply, isStanding) => {
-      if (this.#running.get(id) !== running) return;
+    const request = position.request(this.#world.nowMs);
+    const take: Take = (reply, isStanding) => {
       const frame = this.#encode(reply);
       this.#send(frame);
       if (reply.type !== "changesReply") return void this.#running.delete(id);
@@ -65,7 +81,8 @@ export class Streams {
       running.cancel?.();
       running.cancel = undefined;
       if (position.hasCredit) this.#ask(id, running);
-    });
+    };
+    running.cancel = repliesLater(this.#world, (each) => running.ask(request, each), take);
   }
 
   #end(id: number): void {

@@ -25,7 +25,7 @@ import { Violation } from "@vclock/simulation";
 import { type Accepted, capabilitiesOf, withPrivateWriter } from "../edge.js";
 import { frameOf } from "../reply-frames.js";
 import type { Take } from "../servers.js";
-import { type Ask, Streams } from "../streams.js";
+import { type Ask, repliesLater, Streams } from "../streams.js";
 import type { World } from "../world.js";
 
 /**
@@ -101,7 +101,7 @@ export class SpaceEdge {
     return (request, take) => this.ask(server, user, request, take, stream);
   }
 
-  /** A server that is down never replies. @returns cancels its step at the replica */
+  /** A server that is down never replies. @returns cancels the request */
   ask(
     server: string,
     user: string,
@@ -128,6 +128,7 @@ export class SpaceEdge {
     const steps =
       check?.steps(asked as ChangesRequest) ?? checkSpaces(asked as SpaceRequest, applicant);
     let cancel = (): void => {};
+    let isCancelled = false;
     const checking = { asked, replies: [] as ClientReply[] };
     const run = servers.identity(server)?.run;
     const answered = (reply: ClientReply, isStanding = false): void => {
@@ -140,7 +141,7 @@ export class SpaceEdge {
       this.#world.after(random.pick([0, 0, 0, 30]), () => advance(next));
     };
     const advance = (next: IteratorResult<SpaceStep, ClientReply>): void => {
-      if (servers.identity(server)?.run !== run) return;
+      if (isCancelled || servers.identity(server)?.run !== run) return;
       if (next.done) {
         if (next.value.type === "writeReply") this.#confirmed(user, asked as WriteRequest);
         return take(this.#shown(user, next.value), false);
@@ -149,7 +150,8 @@ export class SpaceEdge {
       if (step.type.endsWith("Reply")) return answered(step as ClientReply);
       const needsRoom = step.type === "update" && !endsAccess(step.key, step.value);
       if (!(needsRoom && this.full.has(user))) {
-        cancel = servers.ask(server, step as ClientRequest, user, answered, check !== undefined);
+        const ask = (each: Take) => servers.ask(server, step as ClientRequest, user, each, !!check);
+        cancel = check ? repliesLater(this.#world, ask, answered) : ask(answered);
         return;
       }
       history.count("quota");
@@ -163,7 +165,10 @@ export class SpaceEdge {
       answered({ type: "errorReply", id: step.id, dot: undefined, ...error, ...who });
     };
     advance(steps.next());
-    return () => cancel();
+    return () => {
+      isCancelled = true;
+      cancel();
+    };
   }
 
   #confirmed(user: string, request: WriteRequest): void {
