@@ -2,7 +2,7 @@
 import { sha256 } from "@noble/hashes/sha2.js";
 import { bytesToHex } from "@noble/hashes/utils.js";
 import type { FileRef, FileState } from "./api.js";
-import { CHUNK_BYTES, readChunk } from "./layout.js";
+import { CHUNK_BYTES } from "./layout.js";
 import { DAMAGED, type RemoteFile } from "./remote.js";
 
 /** How many chunks are requested at a time. The channel sends as many as the link takes. */
@@ -13,8 +13,8 @@ export type Outcome = Exclude<FileState, { type: "loading" }>;
 /** A download, which keeps its bytes from one attempt to the next. */
 export interface Download {
   readonly file: FileRef;
-  /** What has arrived of each chunk. */
-  readonly chunks: Blob[];
+  /** The slices that have arrived of each chunk. A `Blob` for each would be slow in browsers. */
+  readonly chunks: Uint8Array[][];
   readonly signal: AbortSignal;
   readonly onProgress?: (loadedBytes: number) => void;
 }
@@ -36,9 +36,9 @@ export async function attempt(download: Download, remote: RemoteFile): Promise<O
     }
     // The file may have been deleted during the download.
     if (!(await loads[at])) return withoutContent(await remote.index());
-    hash.update(await readChunk(chunks[at] as Blob, 0));
+    for (const slice of chunks[at] ?? []) hash.update(slice);
   }
-  const blob = new Blob(chunks.splice(0), { type: file.type });
+  const blob = new Blob(chunks.splice(0).flat() as BlobPart[], { type: file.type });
   const isIntact = bytesToHex(hash.digest()) === file.hash;
   return isIntact ? { type: "ready", blob } : { type: "failed", error: DAMAGED };
 }
@@ -52,20 +52,24 @@ async function loadChunk(
 ): Promise<boolean> {
   const { file, chunks } = download;
   const start = at * CHUNK_BYTES;
-  let chunk = (chunks[at] ??= new Blob());
-  while (chunk.size < Math.min(CHUNK_BYTES, file.size - start)) {
-    const bytes = await remote.readSlice(index, start + chunk.size);
+  const slices = (chunks[at] ??= []);
+  while (sizeOf(slices) < Math.min(CHUNK_BYTES, file.size - start)) {
+    const bytes = await remote.readSlice(index, start + sizeOf(slices));
     if (bytes === undefined) return false;
-    chunk = new Blob([chunk, bytes as BlobPart]);
-    chunks[at] = chunk;
+    // A view would keep the connection's buffer in memory.
+    slices.push(new Uint8Array(bytes));
     report(download);
   }
   return true;
 }
 
 function report({ file, chunks, onProgress }: Download): void {
-  const loadedBytes = chunks.reduce((sum, { size }) => sum + size, 0);
+  const loadedBytes = sizeOf(chunks.flat());
   if (loadedBytes < file.size) onProgress?.(loadedBytes);
+}
+
+function sizeOf(slices: readonly Uint8Array[]): number {
+  return slices.reduce((sum, { length }) => sum + length, 0);
 }
 
 function withoutContent(index: readonly number[] | "absent" | "deleted"): Outcome {

@@ -142,7 +142,7 @@ class LocalFiles implements Files {
       if (!isSame) queueMicrotask(() => signal.aborted || listener(next));
     };
     const onProgress = (loadedBytes: number): void => show({ type: "loading", loadedBytes });
-    const chunks: Blob[] = [];
+    const chunks: Download["chunks"] = [];
     const isFinal = (): boolean => state?.type === "ready" && !this.cache.isGone(file);
     const follow = async (): Promise<void> => {
       for (let pauseMs = POLL_MS.first; !signal.aborted;) {

@@ -52,7 +52,9 @@ export function checkedRef(given: unknown): FileRef | undefined {
 
 export async function readChunk(blob: Blob, at: number): Promise<Uint8Array> {
   try {
-    return new Uint8Array(await blob.slice(at * CHUNK_BYTES, (at + 1) * CHUNK_BYTES).arrayBuffer());
+    const isWhole = blob.size <= CHUNK_BYTES;
+    const chunk = isWhole ? blob : blob.slice(at * CHUNK_BYTES, (at + 1) * CHUNK_BYTES);
+    return new Uint8Array(await chunk.arrayBuffer());
   } catch (error) {
     throw storageError(error);
   }

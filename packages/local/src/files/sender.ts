@@ -50,7 +50,9 @@ export class Sender {
     const { file } = job;
     // A first attempt checks the content while it connects. Later ones are likely to be offline.
     const early = job.error === undefined ? this.#cache.read(file).catch(() => {}) : undefined;
-    const index = await remote.index().finally(() => early);
+    const reading = remote.index();
+    await Promise.allSettled([reading, early]);
+    const index = await reading;
     if (index === "deleted") return { type: "deleted" };
     if (index !== "absent" && (await remote.firstMissing(index)) === undefined)
       return { type: "done" };
