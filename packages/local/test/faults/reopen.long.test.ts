@@ -61,7 +61,7 @@ it("an edit is synced in two round trips after the hello, although others have w
   await client.update("a/7", "changed");
   await client.update("others/1", 1);
   await cluster.restart();
-  const { link, kinds, release } = await watchedLink(cluster.ports[0] as number);
+  const { link, kinds, release } = await watchedLink(cluster.ports[0]);
   link.set("hold");
   const local = await open({ storage, servers: link.address });
   await local.update("a/1", "edited");
