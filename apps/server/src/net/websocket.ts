@@ -6,7 +6,7 @@ import type { IncomingMessage } from "node:http";
 import type { Socket } from "node:net";
 import type { Duplex } from "node:stream";
 import { WEBSOCKET_MESSAGE_BYTES_MAX } from "@vclock/protocol/internal";
-import type { WebSocket } from "ws";
+import type * as ws from "ws";
 
 /** The bytes in the messages of a WebSocket. */
 export interface Tunnel {
@@ -39,15 +39,20 @@ const SHORT_BYTES_MAX = 4_000;
 const FINAL_BINARY = 0x82;
 const LONG_LENGTH = 126;
 
+interface Loaded {
+  readonly server: ws.WebSocketServer;
+  readonly createWebSocketStream: typeof ws.createWebSocketStream;
+}
+
 /** Loading `ws` takes time, and many servers never need it. */
-async function load() {
+async function load(): Promise<Loaded> {
   const { WebSocketServer, createWebSocketStream } = await import("ws");
   return { server: new WebSocketServer(OPTIONS), createWebSocketStream };
 }
 
-let loaded: ReturnType<typeof load> | undefined;
+let loaded: Promise<Loaded> | undefined;
 
-export function loadWebSockets(): ReturnType<typeof load> {
+export function loadWebSockets(): Promise<Loaded> {
   return (loaded ??= load());
 }
 
@@ -75,7 +80,7 @@ export async function openTunnel(
  * Writes a short message and its header as one buffer. `ws` writes them apart, which counts when an
  * update goes to many devices. It does not compress, so it keeps nothing back that this could pass.
  */
-function withShortWrites(stream: Duplex, webSocket: WebSocket, socket: Socket): Duplex {
+function withShortWrites(stream: Duplex, webSocket: ws.WebSocket, socket: Socket): Duplex {
   const write = stream._write.bind(stream);
   stream._write = (bytes: Uint8Array, encoding, callback) => {
     const isShort = bytes.length <= SHORT_BYTES_MAX && webSocket.readyState === webSocket.OPEN;
