@@ -41,6 +41,8 @@ const ANSWER_BYTES_MAX = 16 << 20;
  * small prefix ends after these.
  */
 const STRETCH = { first: 8, max: 256 };
+/** The cache takes only the first keys of an answer. A long listing would push all others out. */
+const CACHED_KEYS_MAX = 256;
 /** Devices are far away, so one answer to them has the keys of this many pages. */
 const DEVICE_PAGES = 4;
 /**
@@ -268,7 +270,8 @@ export class Changes {
           if (key === undefined || changes.has(key)) continue;
           const isReceipt = isReceiptKey(key);
           if (!isWithin(isReceipt ? ofReceipts : prefixes, key)) continue;
-          const change = this.#show(key, isReceipt || unmerged === true, !request.wantsDigest);
+          const isKept = !request.wantsDigest && changes.size < CACHED_KEYS_MAX;
+          const change = this.#show(key, isReceipt || unmerged === true, isKept);
           const { versions } = change;
           bytes += KEY_OVERHEAD_BYTES + key.length + pageBytes(core, key, versions);
           if (device !== undefined) sent += bytesSent(request, key, versions, lastKey);

@@ -8,6 +8,7 @@ import { abridged, isReceiptKey, receiptPrefix, receiptsOf } from "@vclock/proto
 import { type Core, slowestWallMs } from "../../state/core.js";
 import { prefixRange, Table, textOfKey } from "../../state/layout/keyspace.js";
 import { soundRange } from "../../state/salvage.js";
+import { ruleFor } from "../../values/merge-rules.js";
 import { shown, unhidden } from "./shown.js";
 
 /** @param reply its changes include the keys of the device's receipts */
@@ -24,6 +25,8 @@ export function deviceReply(
       : reply.changes.filter(({ key }) => isReceiptKey(key));
   // A digest has no parts of merged values.
   const merged = (request.wantsDigest === true ? [] : changes).flatMap(({ key, versions }) => {
+    const hasRule = ruleFor(core.config.mergeRules ?? {}, key) !== undefined;
+    if (!hasRule && !versions.some((version) => "nodes" in version)) return [];
     const container = core.state.durableContainer(key);
     const stored = container.length > versions.length ? unhidden(core, container) : [];
     return stored.length > versions.length ? [[key, stored.map(({ dot }) => dot)] as const] : [];
