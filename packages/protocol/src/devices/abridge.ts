@@ -6,6 +6,7 @@
  */
 import type { Dot, VersionVector } from "@vclock/clock";
 import { REPLY_FRAME_BYTES_MAX } from "../base/limits.js";
+import { spaceKeyOf } from "../base/space-key.js";
 import type { ChangesReply, ChangesRequest, Slice } from "../messages/client-messages.js";
 import { pack } from "../msgpack/msgpack.js";
 import { integer, Mismatch } from "../schema/kind.js";
@@ -13,7 +14,6 @@ import { packed } from "../schema/packed.js";
 import { record } from "../schema/record.js";
 import { RESERVED_MARK, RESERVED_TAG, startsWith } from "../values/marked-values.js";
 import type { Value, Version } from "../messages/value.js";
-import { spaceKeyOf } from "../spaces/keys.js";
 import { sharedLength } from "./columns.js";
 import { Fingerprint } from "./fingerprint.js";
 

@@ -12,6 +12,7 @@ import {
   REPLY_FRAME_BYTES_MAX,
   SERVER_SCAN,
 } from "../base/limits.js";
+import { spaceKeyOf } from "../base/space-key.js";
 import type { ChangedKey, ChangesReply, ClientReply } from "../messages/client-messages.js";
 import { pack, packFrame, unpackScanned } from "../msgpack/msgpack.js";
 import { scanMessage } from "../msgpack/scan.js";
@@ -21,7 +22,6 @@ import { binary, list, Mismatch, pair } from "../schema/kind.js";
 import { message, type MessageSet, messageSet } from "../schema/message-set.js";
 import { DEVICE_REPLIES } from "../schema/replies.js";
 import { count } from "../schema/shared.js";
-import { spaceKeyOf } from "../spaces/keys.js";
 import { changesOf, columns, type Section, toColumns } from "./columns.js";
 
 export type { Section };

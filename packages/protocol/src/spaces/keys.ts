@@ -3,26 +3,11 @@
  *
  * @see SPEC.md A-1
  */
+import { spaceKeyOf, USER } from "../base/space-key.js";
 
-/** A key, or a prefix, within a space. */
-export interface SpaceKey {
-  /** The issuer's setting `spaces`. */
-  readonly stem: string;
-  /** The prefix of the space, as in `spaces/{app:ann/k3q9x7}/`. */
-  readonly space: string;
-  /** Who created it. They may have stepped down since. */
-  readonly owner: string;
-  readonly part: "keys" | "files" | "presence";
-  /** The prefix of that part. */
-  readonly area: string;
-  /** What follows `space`; `undefined` for files and presence. */
-  readonly path: string | undefined;
-}
+export { type SpaceKey, spaceKeyOf } from "../base/space-key.js";
 
-/** An issuer's name, and a subject, which has any printable characters but the slash. */
-const USER = String.raw`[\w.@-]{1,64}:[!-.0-~]{1,190}`;
 const MEMBER_NAME = new RegExp(`^${USER}$`);
-const SPACE = new RegExp(String.raw`^(([^{]*)\{(${USER})/[\w-]{1,64}\})(?:\+(files|presence))?/`);
 const PROFILE = new RegExp(`^members/(${USER})/profile$`);
 /** Follows the key of a member in the key of their ceiling. */
 export const CEILING_SUFFIX = "/ceiling";
@@ -43,14 +28,6 @@ export const PROFILE_BYTES_MAX = 16_384;
 export const PRESENCE_BYTES_MAX = 2_048;
 /** How many keys of presence a member has: `USER/0` and so on. */
 export const PRESENCE_SLOTS = 8;
-
-/** `undefined` unless it has the form of a key in a space. */
-export function spaceKeyOf(key: string): SpaceKey | undefined {
-  const [area, name, stem = "", owner = "", part = "keys"] = SPACE.exec(key) ?? [];
-  if (area === undefined) return undefined;
-  const path = part === "keys" ? key.slice(area.length) : undefined;
-  return { stem, space: `${name}/`, owner, part: part as SpaceKey["part"], area, path };
-}
 
 export function filesPrefix(space: string): string {
   return `${space.slice(0, -1)}+files/`;
