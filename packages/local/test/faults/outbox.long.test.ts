@@ -69,9 +69,9 @@ it("a device that drains its outbox leaves some of the rate limit to the user's 
   await other.sync();
   const codes = new Set<string | undefined>();
   other.local.onEvent(() => codes.add(other.local.status.error?.code));
-  await fill(busy.local, "a/", 600, 10);
+  await fill(busy.local, "a/", 4_000, 10);
   busy.goOnline();
-  await eventually(() => expect(busy.local.status.pending).toBeLessThan(600));
+  await eventually(() => expect(busy.local.status.pending).toBeLessThan(4_000));
   for (let round = 0; round < 3; round++) {
     await other.local.update("b/1", round);
     await other.sync();

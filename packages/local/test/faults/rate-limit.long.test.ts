@@ -13,6 +13,6 @@ it("an import needs few requests, and leaves room for the user's other clients",
   const errors: unknown[] = [];
   local.onEvent(() => local.status.error && errors.push(local.status.error.code));
   const [{ requests }] = await Promise.all([measure(sync), other.update("a/other", 1)]);
-  expect(requests).toBeLessThan(40);
+  expect(requests).toBeLessThan(70);
   expect(errors).not.toContain("VC_OVERLOADED");
 });

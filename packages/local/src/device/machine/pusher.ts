@@ -130,7 +130,7 @@ export class Pusher {
     const options = {
       parts: connection.parts,
       bytesMax: this.#transmitter.bytes,
-      changesMax: Math.min(this.#rate.keysPerSecond(connection), PUSH_CHANGES_MAX),
+      changesMax: Math.min(this.#rate.keysMax(connection), PUSH_CHANGES_MAX),
       takesBatches: connection.takesBatches,
       random: core.config.random(),
     };

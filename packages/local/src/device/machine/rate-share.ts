@@ -3,6 +3,9 @@ import { costOfWrite } from "@vclock/protocol/internal";
 import type { Connection } from "./connection.js";
 import type { Core } from "./core.js";
 
+/** A server handles a write in one go, and other users wait meanwhile. So a share is divided. */
+const WRITES_PER_SECOND = 3;
+
 export class RateShare {
   readonly #core: Core;
   readonly #share: number;
@@ -24,9 +27,12 @@ export class RateShare {
     return this.#core.isDue(this.#paidAtMs);
   }
 
-  /** How many keys can be written in a second. */
-  keysPerSecond(connection: Connection): number {
-    return this.#perSecond(connection) * (connection.hello.keysPerRequest ?? 1);
+  /** How many keys one write should have at most. */
+  keysMax(connection: Connection): number {
+    const { keysPerRequest } = connection.hello;
+    const perSecond = this.#perSecond(connection);
+    if (keysPerRequest === undefined) return perSecond;
+    return keysPerRequest * Math.max(1, Math.floor(perSecond / WRITES_PER_SECOND));
   }
 
   spendOnWrite(connection: Connection, keys: number): void {
