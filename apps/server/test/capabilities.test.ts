@@ -24,6 +24,7 @@ const LISTED = [
   "formats",
   "devices",
   "increments",
+  "streams",
   `format-${FORMAT_MAX}`,
 ];
 

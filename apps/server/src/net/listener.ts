@@ -169,8 +169,11 @@ export class Listener {
     const parts = supports(capabilities, "parts") ? own.parts : undefined;
     const lists = hello.capabilities !== undefined;
     const rate = user.requestsPerSecond;
-    const terms = rate && { requestsPerSecond: Math.ceil(rate), keysPerRequest: KEYS_PER_REQUEST };
-    const ofUser = lists && user !== UNRESTRICTED && { user: user.name, ...(terms || {}) };
+    const terms = rate !== undefined && {
+      requestsPerSecond: Math.ceil(rate),
+      keysPerRequest: KEYS_PER_REQUEST,
+    };
+    const ofUser = lists && user !== UNRESTRICTED && { user: user.name, ...terms };
     connection.send(encodeHello({ ...helloOf(own, lists), parts, ...ofUser }));
     onClient(connection, { agent, caller, user, capabilities });
   }

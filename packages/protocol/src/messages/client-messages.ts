@@ -110,7 +110,11 @@ export interface Receipt {
   readonly number: number;
   /** A hash of the keys, the values and the amount. */
   readonly print: number;
-  /** One for each change; `undefined` for a delete that found nothing, and for an increment. */
+  /**
+   * One for each change; `undefined` for a delete that found nothing, and for an increment. After a
+   * write with `isKept`, two dots of which the second is `dot` stand for all from the first up to
+   * it.
+   */
   readonly dots: readonly (Dot | undefined)[];
 }
 

@@ -234,6 +234,8 @@ export class Pusher {
     const core = this.#core;
     const { code, detail } = failure;
     const isDenied = detail === "no-permission";
+    // oxlint-disable-next-line vclock/no-error-text -- servers of earlier releases send no detail
+    const isReserved = failure.message.includes(RESERVED_MESSAGE);
     if (detail === "id-reused") {
       const writer = core.randomId();
       core.store((draft) => isInFlight(draft.meta, meta) && takeWriter(draft, writer));
@@ -243,7 +245,7 @@ export class Pusher {
     } else if (isDenied && lastSerial > this.#askedAfter) {
       this.#askedAfter = core.meta.serial;
       this.#connector.askToken();
-    } else if (sent.isBatch && failure.message.includes(RESERVED_MESSAGE)) {
+    } else if (sent.isBatch && isReserved) {
       // The server is older, or has passed the push on to an older one.
       connection.takesBatches = false;
       core.store((draft) => splitBatch(draft, meta, failure, atMs));

@@ -45,7 +45,7 @@ export function spelledOut(changes: readonly Change[]): Change[] {
 
 /** Undoes {@link spelledOut}. */
 export function asMade<C extends Change>(changes: readonly C[]): C[] {
-  return changes
-    .filter(({ serial }) => serial !== LEAD_SERIAL)
-    .map((change) => (change.amount === undefined ? change : { ...change, value: undefined }));
+  const withoutValue = (change: C): C =>
+    change.amount === undefined ? change : { ...change, value: undefined };
+  return changes.filter(({ serial }) => serial !== LEAD_SERIAL).map(withoutValue);
 }
