@@ -3,6 +3,7 @@ import {
   type Attempt,
   type Failure,
   FailureError,
+  failureOf,
   type FileJob,
   type FileTask,
   type Foundation,
@@ -61,9 +62,15 @@ export class Sender {
 
     const isAbsent = index === "absent";
     const isShort = isAbsent && !job.sent && file.size > 0 && file.size <= CHUNK_BYTES;
-    const isWritten = await (isShort
+    const writing = isShort
       ? writeShort(job, remote, attempt, blob)
-      : writeLong(job, remote, attempt, blob, isAbsent));
+      : writeLong(job, remote, attempt, blob, isAbsent);
+    const isWritten = await writing.catch(async (error: unknown) => {
+      // Each repeat of a write adds a sibling to the index. The next attempt finds it.
+      const isFull = isAbsent && failureOf(error).code === "VC_TOO_MANY_SIBLINGS";
+      if (isFull && (await remote.index()) !== "absent") return false;
+      throw error;
+    });
     if (!isWritten) return { type: "interrupted" };
     return { type: (await remote.index()) === "deleted" ? "deleted" : "done" };
   }
