@@ -303,7 +303,7 @@ export class Admission {
     if (outlet === undefined) return undefined;
     const ask = (request: ChangesRequest, nowMs: number, pauseMs: number): void => {
       waiting.request = request;
-      waiting.since = nowMs + pauseMs;
+      waiting.since = nowMs;
       const delayMs = session.admitNext(request);
       if (typeof delayMs === "object") return this.reply({ client: handle, reply: delayMs });
       endWait(waiting);

@@ -37,6 +37,8 @@ export interface StreamParts {
 
 /** A watch takes at most this share of its user's rate, however often others write. */
 const WATCH_SHARE = 0.5;
+/** A longer pause would delay its heartbeat. The rate limit itself still applies. */
+const PAUSE_MS_MAX = 1_000;
 
 export class Stream {
   readonly #id: number;
@@ -126,7 +128,8 @@ export class Stream {
   /** When the next request may be made. */
   #dueMs(): number {
     const rate = this.isWatch ? this.#parts.session.user.requestsPerSecond : undefined;
-    return this.#askedAtMs + (rate === undefined ? 0 : 1_000 / (WATCH_SHARE * rate));
+    const pauseMs = rate === undefined ? 0 : 1_000 / (WATCH_SHARE * rate);
+    return this.#askedAtMs + Math.min(pauseMs, PAUSE_MS_MAX);
   }
 
   #end(): void {

@@ -1,6 +1,5 @@
 /** Real replicas with faults, as devices see them: a cluster, or sites. */
 import type { ClientReply, ClientRequest, ServerHello } from "@vclock/protocol";
-import type { Reply } from "@vclock/replica";
 import type { Random, Setup } from "@vclock/simulation";
 import { drawSwarm } from "@vclock/simulation/internal";
 
@@ -77,6 +76,12 @@ export abstract class Servers {
     }
     return { ...effects, replies: [] };
   }
+}
+
+interface Reply {
+  readonly client: number;
+  readonly reply: ClientReply;
+  readonly isStanding?: boolean;
 }
 
 /** @param isStanding whether the request goes on waiting */

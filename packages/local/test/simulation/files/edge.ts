@@ -32,7 +32,7 @@ export class FileEdge extends SpaceEdge {
     const uploads = this.#uploads.get(run) ?? new Uploads(1 << 24);
     this.#uploads.set(run, uploads);
     const submit = (request: ClientRequest): void =>
-      this.ask(name, user, request, (reply) => {
+      void this.ask(name, user, request, (reply) => {
         if (reply.type === "errorReply" && reply.detail === "quota") history.count("quota");
         if (request.type === "update" && request.key.endsWith("}/0")) {
           this.firstChunks.push({ key: request.key, user });
