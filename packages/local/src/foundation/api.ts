@@ -158,7 +158,7 @@ export interface Transaction {
    * Lets reads, and transactions of other scopes, go first. Call it before you await the app's
    * code, which may be slow or read the copy.
    */
-  stepAside(): void;
+  readonly stepAside: () => void;
 }
 
 export interface Housekeeping {

@@ -54,7 +54,8 @@ export function packRows(rows: readonly Pair<Row>[]): Uint8Array {
     lastUser = user;
     atMs = writtenAtMs ?? atMs;
   }
-  return packValue([JSON.stringify(items), join(values), others]);
+  // Copied, because a page would keep the encoder's larger buffer in memory.
+  return new Uint8Array(packValue([JSON.stringify(items), join(values), others]));
 }
 
 /** The values are views of `bytes`. */

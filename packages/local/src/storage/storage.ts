@@ -74,7 +74,8 @@ export const HALF_RESERVE_BYTES: number = 96 * 1024;
 
 /** The bytes are random, because storages may compress their data. */
 export function reserveBytes(halves: number): Uint8Array {
-  return new Uint8Array(halves * HALF_RESERVE_BYTES).map(() => 256 * Math.random());
+  const words = new Uint32Array((halves * HALF_RESERVE_BYTES) / Uint32Array.BYTES_PER_ELEMENT);
+  return new Uint8Array(words.map(() => 2 ** 32 * Math.random()).buffer);
 }
 
 export function isQuotaError(error: unknown): boolean {

@@ -2,7 +2,7 @@
 import { type Fields, type RecordVersion, valueOfVersion } from "@vclock/protocol/internal";
 import type { Deletion, FieldVersion, InvalidRecord, StoredRecord } from "../api.js";
 import { authorField } from "./authors.js";
-import { contentOf, exists, FieldsView, isField, type Named, namedOf } from "./fields.js";
+import { contentOf, exists, FieldsView, isField, type Named, namedOf, onlyFields } from "./fields.js";
 import { Form } from "./form.js";
 import { check } from "./schema.js";
 import type { Stored } from "./stored.js";
@@ -44,7 +44,7 @@ export async function decode(
   const checked = fault === undefined ? await check(table, content) : { reason: fault };
   const output = "fields" in checked ? checked.fields : copyOf(content);
   const reason = "reason" in checked ? checked.reason : undefined;
-  const shown = Object.fromEntries(Object.entries(output).filter(([name]) => isField(name)));
+  const shown = onlyFields(output);
 
   const conflicts = await conflictsOf(table, versions, shown, reason === undefined);
   if (deletes.length > 0 && state !== "deleted")

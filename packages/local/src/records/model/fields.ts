@@ -17,7 +17,7 @@ import {
 } from "./parts.js";
 import type { Stored } from "./stored.js";
 import type { Table } from "./table.js";
-import { own } from "./values.js";
+import { own, setOwn } from "./values.js";
 
 /** Versions by name, latest first. */
 export type Named = Stored["versions"];
@@ -105,10 +105,18 @@ export class FieldsView {
 
 /** The shown value of each field, before `upgrade` and the schema. */
 export function contentOf(versions: Named): Fields {
-  const shown: [string, unknown][] = [];
-  for (const [name, all] of versions)
-    if (isField(name) && hasValue(all[0])) shown.push([name, valueOfVersion(all[0])]);
-  return Object.fromEntries(shown);
+  const content = {};
+  versions.forEach((all, name) => {
+    if (isField(name) && hasValue(all[0])) setOwn(content, name, valueOfVersion(all[0]));
+  });
+  return content;
+}
+
+/** Leaves out what a schema has returned under other names. */
+export function onlyFields(output: Fields): Fields {
+  const fields = {};
+  for (const name of Object.keys(output)) if (isField(name)) setOwn(fields, name, output[name]);
+  return fields;
 }
 
 export function isField(name: string): boolean {

@@ -37,16 +37,16 @@ export class Attempt {
   /** By key: what the call has replaced and written. */
   contexts: ReadonlyMap<string, CausalContext> = new Map();
   readonly #ended = new AbortController();
-  readonly #table: Table;
+  readonly #foundation: Table["foundation"];
   readonly #resets: number | undefined;
   readonly #listeners: ((outcome: Outcome) => void)[] = [];
   /** The fields that no later save has replaced. */
   readonly #fields: Set<string>;
   #hasFailed = false;
 
-  constructor(table: Table, fields: Iterable<string>) {
-    this.#table = table;
-    this.#resets = table.foundation?.resets;
+  constructor({ foundation }: Table, fields: Iterable<string>) {
+    this.#foundation = foundation;
+    this.#resets = foundation?.resets;
     this.#fields = new Set(fields);
   }
 
@@ -56,7 +56,7 @@ export class Attempt {
 
   /** Whether it was rejected or discarded, or the servers may have lost it. */
   get isDoubtful(): boolean {
-    return this.#hasFailed || this.#resets !== this.#table.foundation?.resets;
+    return this.#hasFailed || this.#resets !== this.#foundation?.resets;
   }
 
   take(outcome: Outcome): void {
@@ -115,6 +115,8 @@ export class Form {
   /** The merging fields for which the app has passed a value without its earlier saves. */
   #buildsOnRecord: Set<string> | undefined;
   readonly #series: Series;
+  /** When the previous form of its series was read. */
+  readonly #earlierReadAt: number;
 
   /** @param earlier the previous form of the same subscription */
   constructor(table: Table, opened: Opened, readAt: number, earlier?: Form) {
@@ -122,7 +124,10 @@ export class Form {
     this.readAt = readAt;
     this.#table = table;
     this.#series = earlier ? earlier.#series : { saves: undefined, replaced: undefined };
-    if (earlier) this.#noteReplaced(earlier.opened.shown);
+    this.#earlierReadAt = earlier?.readAt ?? 0;
+    if (earlier === undefined) return;
+    this.#noteReplaced(earlier.opened.shown);
+    earlier.#forgetSavesBefore(readAt);
   }
 
   /** `undefined` for a copy of a record, as from `{ ...record }` or JSON. */
@@ -296,6 +301,19 @@ export class Form {
       else this.#saves.set(field, { ...save, value: this.#valueWith(field, save) });
     }
     return this.#saves ?? NO_SAVES;
+  }
+
+  /**
+   * A save matters only to the forms that were read after the saving one, and before it was stored.
+   * If this form is the only one, it takes the save, and the series need not keep it.
+   */
+  #forgetSavesBefore(nextReadAt: number): void {
+    const { saves } = this.#series;
+    if (saves === undefined) return;
+    this.#saved();
+    for (const [field, { readAt, at }] of saves)
+      if (readAt >= this.#earlierReadAt && at < nextReadAt) saves.delete(field);
+    if (saves.size === 0) this.#series.saves = undefined;
   }
 
   /** Another form's save of a field that merges lacks what only this record shows. */

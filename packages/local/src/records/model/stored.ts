@@ -39,21 +39,23 @@ export async function readRecords(source: Source, prefix: string, span: Span): P
   const keysMax = Math.min(KEYS_PER_RECORD * (limit + 1), PAGE_KEYS);
   const range = { prefix: id === undefined ? recordsPrefix(prefix) : headKey(prefix, id), reverse };
   let from = after === undefined ? after : (reverse ? headKey : keyAfterRecord)(prefix, after);
-  const groups = new Map<string, ReadResult<unknown>[]>();
+  const groups: { readonly id: string; readonly reads: ReadResult<unknown>[] }[] = [];
   do {
     const page = await source.page({ ...range, after: from }, keysMax);
     for (const read of page.reads) {
       const own = recordIdOf(prefix, read.key);
       if (own === undefined || read.type === "absent") continue;
-      if (groups.has(own)) groups.get(own)?.push(read);
-      else groups.set(own, [read]);
+      // The keys of a record follow each other.
+      const last = groups.at(-1);
+      if (last?.id === own) last.reads.push(read);
+      else groups.push({ id: own, reads: [read] });
     }
     from = page.after;
     // The record may not fit into a short page, and two pages are from different moments.
-    if (from !== undefined && groups.size < 2 && keysMax < PAGE_KEYS)
+    if (from !== undefined && groups.length < 2 && keysMax < PAGE_KEYS)
       return readRecords(source, prefix, { id, after, reverse });
-  } while (from !== undefined && groups.size < 2);
-  const records = [...groups].map(([own, reads]) => assembleRecord(prefix, own, reads));
+  } while (from !== undefined && groups.length < 2);
+  const records = groups.map((group) => assembleRecord(prefix, group.id, group.reads));
   // The page may end in the middle of its last record, so the next one starts with that record.
   return { records: from === undefined ? records : records.slice(0, -1), isLast: !from };
 }

@@ -2,6 +2,8 @@
 import { type Fields, isPlainObject, VALUE_DEPTH_MAX } from "@vclock/protocol/internal";
 import { isEqual } from "@vclock/sdk/internal";
 
+const LIKE_ASSIGNED = { enumerable: true, writable: true, configurable: true } as const;
+
 /**
  * A deep copy, as a read would return it: without `undefined` properties, and with plain bytes. The
  * app may change any object in place, even a date. What cannot be stored is left as it is, for the
@@ -37,6 +39,12 @@ export function isObject(value: unknown): value is Fields {
 /** A property, but not an inherited one such as `constructor`. */
 export function own(object: unknown, name: string): unknown {
   return isObject(object) && Object.hasOwn(object, name) ? object[name] : undefined;
+}
+
+/** Builds objects several times as fast as `Object.fromEntries`, and also with `__proto__`. */
+export function setOwn(object: Record<string, unknown>, name: string, value: unknown): void {
+  if (name in object) Object.defineProperty(object, name, { value, ...LIKE_ASSIGNED });
+  else object[name] = value;
 }
 
 /** `undefined` removes a field. */

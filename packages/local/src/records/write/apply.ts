@@ -75,8 +75,9 @@ async function run(changes: readonly Change[], store: Store): Promise<void> {
       const now = isNew
         ? assembleRecord(table.prefix, id, [])
         : await readRecord(transaction, table.prefix, id);
-      const onAsync = (): void => transaction.stepAside();
-      return { now, plan: await change.plan(now, { ...table, onAsync }, transaction) };
+      // A new record keeps this table, and a closure would keep all plans with it.
+      const noticing = { ...table, onAsync: transaction.stepAside };
+      return { now, plan: await change.plan(now, noticing, transaction) };
     };
     const prepared: { now: Stored; plan: Plan }[] = [];
     for (let at = 0; at < changes.length; at += PARALLEL_MAX)
