@@ -26,11 +26,11 @@ const COMPACT_BYTES = 64 * 1024;
  */
 const PAGES_SHARE = 1 / 16;
 /**
- * A patch goes into pages at once if it has more rows than this, and a few for each page. The next
- * write would compact the log anyway, and until then its rows would stay in memory.
+ * Patches go into pages when they have more rows than this, a few for each page, and one for each
+ * edited row. Outside a page, a row takes ten times the memory.
  */
 const PATCH_ROWS_MIN = 1_000;
-const PATCH_ROWS_PER_PAGE = 5;
+const PATCH_ROWS_PER_PAGE = 3;
 /** A rewrite must free at least this share of the storage, to limit write amplification. */
 const REWRITE_GAIN = 1 / 128;
 const REWRITE_ENTRIES = 16;
@@ -66,6 +66,8 @@ export class Log {
   /** The size of all entries, and the size at which one entry should replace them. */
   #bytes = 0;
   #bytesMax = 0;
+  /** The rows of the patches since the last attempt to compact. */
+  #patchRows = 0;
 
   /** @param meta as the storage has it */
   constructor(
@@ -107,11 +109,12 @@ export class Log {
   }
 
   /** Moves past an entry that the storage has. */
-  advance({ origin, position, meta, others, pages }: Entry, { length }: Uint8Array): void {
+  advance({ origin, position, meta, rows, others, pages }: Entry, { length }: Uint8Array): void {
     this.origin = origin;
     this.position = position;
     this.meta = meta;
     this.#bytes = others ? length : this.#bytes + length;
+    this.#patchRows = rows.length + (others ? 0 : this.#patchRows);
     if (others === undefined) return;
     const paged = pages?.reduce((sum, [, { bytes }]) => sum + bytes.length, 0) ?? 0;
     this.#bytesMax = length + Math.max(length - paged * (1 - PAGES_SHARE), COMPACT_BYTES);
@@ -127,8 +130,9 @@ export class Log {
     const { meta, rows, base, newOrigin, purges, usesReserve, rewrites, onTurn } = write;
     const append = async (): Promise<Outcome> =>
       newOrigin ? "full" : this.#add(this.#next(meta, rows), { usesReserve, onTurn });
-    const isLarge = rows.length > PATCH_ROWS_MIN + PATCH_ROWS_PER_PAGE * base.rows.pages.length;
-    const isDue = purges || isLarge || this.#bytes > this.#bytesMax;
+    const rowsMax = PATCH_ROWS_MIN + PATCH_ROWS_PER_PAGE * base.rows.pages.length + base.edited.size;
+    const isLarge = rows.length > rowsMax;
+    const isDue = purges || isLarge || this.#patchRows > rowsMax || this.#bytes > this.#bytesMax;
     this.missing = new Map();
     this.compacted = undefined;
     let outcome = isDue ? "full" : await append();
@@ -148,6 +152,7 @@ export class Log {
     if (outcome === "added") this.compacted = stateIn(whole);
     if (outcome !== "full") return outcome;
     this.#bytesMax = 2 * this.#bytes;
+    this.#patchRows = 0;
     if (isDue) outcome = await append();
     const gains = bytes.length < this.#bytes * (1 - REWRITE_GAIN);
     const isWanted = rewrites ? rewrites === "always" : gains;
@@ -178,6 +183,7 @@ export class Log {
       for (const [key] of part) missing.delete(key);
     }
     this.missing = missing;
+    this.#patchRows = 0;
     this.#bytesMax = this.#bytes + Math.max(this.#bytes, COMPACT_BYTES);
     return outcome;
   }

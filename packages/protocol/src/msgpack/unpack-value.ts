@@ -103,13 +103,19 @@ class ValueReader {
   at = 0;
   parts = 0;
   readonly #bytes: Uint8Array;
-  readonly #view: DataView;
   readonly #builds: Builds;
+  #madeView: DataView | undefined;
 
   constructor(bytes: Uint8Array, builds: Builds) {
     this.#builds = builds;
     this.#bytes = bytes;
-    this.#view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
+  }
+
+  /** Most values need none, and asking a short array for its buffer makes the engine allocate one. */
+  get #view(): DataView {
+    const bytes = this.#bytes;
+    this.#madeView ??= new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
+    return this.#madeView;
   }
 
   whole(): unknown {
@@ -120,7 +126,7 @@ class ValueReader {
   }
 
   next(depth: number): unknown {
-    const type = this.#view.getUint8(this.#skip(1));
+    const type = this.#bytes[this.#skip(1)] as number;
     if (type < 0x80) return type;
     if (type < 0x90) return this.#map(type & 0x0f, depth);
     if (type < 0xa0) return this.#array(type & 0x0f, depth);
@@ -275,8 +281,9 @@ class ValueReader {
   /** An integer of 1, 2 or 4 bytes: `size` is 0, 1 or 2. */
   #unsigned(size: number): number {
     const start = this.#skip(1 << size);
-    if (size === 0) return this.#view.getUint8(start);
-    return size === 1 ? this.#view.getUint16(start) : this.#view.getUint32(start);
+    let integer = 0;
+    for (let at = start; at < this.at; at++) integer = 256 * integer + (this.#bytes[at] as number);
+    return integer;
   }
 
   /** Skips `length` bytes and returns where they start. */

@@ -100,10 +100,8 @@ export function isReserved(name: string): boolean {
 
 /** `undefined` for a key that is not part of a record. */
 export function recordIdOf(prefix: string, key: string): string | undefined {
-  const start = prefix.length + 1;
-  const end = key.indexOf("}", start);
-  const isId = key[start - 1] === "{" && end > start && (key[end + 1] ?? "/") === "/";
-  return isId && key.startsWith(prefix) ? key.slice(start, end) : undefined;
+  if (!key.startsWith(prefix)) return undefined;
+  return /^\{([^}]+)\}(?:\/|$)/.exec(key.slice(prefix.length))?.[1];
 }
 
 /** Combines the reads of a record's keys. */
