@@ -1,14 +1,16 @@
 /** What the benchmark `records` does with vclock. Times are in milliseconds. */
 import { type Local, openLocal } from "@vclock/local";
-import { collection, type LocalCollection } from "@vclock/local/records";
+import { collection, type LocalCollection, type StoredRecord } from "@vclock/local/records";
 import { idOf, SCHEMA, type Todo } from "../src/browser/todos.js";
+import type { Seat } from "../src/network/board-server.js";
 import { expectCount, meanTimeOf, timeOf } from "./measuring.js";
 
 let local: Local;
 let todos: LocalCollection<Todo>;
+let shown: readonly StoredRecord<Todo>[] = [];
 
-async function open(name: string, prefix: string): Promise<void> {
-  local = await openLocal({ name, servers: `ws://${location.host}`, prefixes: [prefix] });
+async function open(name: string, prefix: string, token?: string): Promise<void> {
+  local = await openLocal({ name, servers: `ws://${location.host}`, token, prefixes: [prefix] });
   todos = collection(local, prefix, { schema: SCHEMA });
 }
 
@@ -34,6 +36,24 @@ export const device: object = {
     };
     const all = () => Promise.all(Array.from({ length: count }, (_, at) => firstCall(at)));
     return (await timeOf(all)) / count;
+  },
+  /** Subscribes to all cards of a board, and keeps them. */
+  async showCards(name: string, { space, token }: Seat, count: number) {
+    await open(name, space, token);
+    todos = collection(local, `${space}cards/`, { schema: SCHEMA });
+    await new Promise<void>((resolve) =>
+      todos.subscribe((records) => {
+        shown = records;
+        if (records.length === count) resolve();
+      }),
+    );
+    await local.synced();
+  },
+  /** Edits every `step`th record of the subscription. */
+  async editShown(step: number) {
+    const edited = shown.filter((_, at) => at % step === 0);
+    await Promise.all(edited.map((record) => todos.update(record, { order: Math.random() })));
+    await local.synced();
   },
   close: () => local.close(),
 };

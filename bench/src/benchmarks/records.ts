@@ -6,6 +6,8 @@ import { startInMemory } from "../browser/libraries.js";
 import { inRounds } from "../browser/rounds.js";
 import { bundle, LONG_TASK_MS, Tab } from "../browser/tab.js";
 import { KEYS_PER_RECORD, SCHEMA, todoOf } from "../browser/todos.js";
+import { BoardServer } from "../network/board-server.js";
+import { cardsOf } from "../network/cards.js";
 import { ratio } from "../results/ratio.js";
 import { type Cell, figure } from "../results/table.js";
 import { medianOf, type Rounds } from "../statistics.js";
@@ -20,6 +22,8 @@ const EDITS = 50;
 const SUBSCRIPTIONS = 200;
 const ROUNDS = 5;
 const RECORDS_AT_ONCE = 200;
+/** The memory is also measured after edits of one in so many records. */
+const EDITED_ONE_IN = 20;
 
 /** Times in milliseconds, unless the name says otherwise. Dexie has only `open`. */
 type Figures = Partial<
@@ -38,7 +42,8 @@ export const records: Benchmark = {
 
 - **Opening** starts in a reloaded page, and ends when the app has the first ${SHOWN} records in an array.
 - **The longest task** on the main thread is the longest of any round, until the copy is synced and the page is idle. Chromium reports only tasks of ${LONG_TASK_MS} ms or more.
-- **An edit** changes one field, and ends when it is on disk. **A subscription** to one key ends with the listener's first call. ${SUBSCRIPTIONS} start at once, and the figure is their time divided by ${SUBSCRIPTIONS}.`,
+- **An edit** changes one field, and ends when it is on disk. **A subscription** to one key ends with the listener's first call. ${SUBSCRIPTIONS} start at once, and the figure is their time divided by ${SUBSCRIPTIONS}.
+- **Memory** is the growth of the JavaScript heap and of array buffers, after a garbage collection, while a subscription shows the whole collection. It is measured once, with as many records of six fields, in a space whose owner has a UUID.`,
   run: (run) =>
     withChromium(run.workspace, async (launch) => {
       const { settings, workspace, progress } = run;
@@ -55,9 +60,17 @@ export const records: Benchmark = {
       ];
       if (hasDexie) sides.push(await dexieSide(await openTab("dexie"), recordsIn(keys)));
       const measured = await inRounds(run, sides, ROUNDS, (side, name) => side.measure(name));
+      progress("measuring the memory");
+      const boards = await BoardServer.start(workspace, { dataDir: null });
+      const boardTab = await Tab.open(
+        browser,
+        boards.url,
+        await bundle("vclock-records", settings),
+      );
+      const memory = await memoryRows(boardTab, boards, recordsIn(keys));
       return {
         head: ["measure", `vclock, ${figure(keys)} keys`, "compared with", "its figure", "ratio"],
-        rows: rowsOf(measured),
+        rows: [...rowsOf(measured), ...memory],
         notes: hasDexie ? [`dexie ${packageVersion("dexie")}`] : [],
       };
     }),
@@ -75,7 +88,6 @@ function rowsOf([large = [], small = [], dexie = []]: readonly Figures[][]): Cel
     const theirs = of(rounds, name);
     return [title, medianOf(ours), other, medianOf(theirs), ratio(ours, theirs)];
   };
-  const alone = (title: string, cell: Cell) => [title, cell, undefined, undefined, undefined];
   const longest = (name: keyof Figures): Cell =>
     Math.max(...of(large, name).map((ms = 0) => ms)) || `under ${LONG_TASK_MS}`;
   const fewKeys = `${figure(SMALL_KEYS)} keys`;
@@ -87,6 +99,27 @@ function rowsOf([large = [], small = [], dexie = []]: readonly Figures[][]): Cel
     compared("an edit, ms", "edit", fewKeys, small),
     compared("a subscription to one key, µs", "subscribeUs", fewKeys, small),
   ];
+}
+
+function alone(title: string, cell: Cell): Cell[] {
+  return [title, cell, undefined, undefined, undefined];
+}
+
+async function memoryRows(tab: Tab, server: BoardServer, count: number): Promise<Cell[][]> {
+  const { owner } = await server.addBoard(cardsOf(count));
+  const emptyBytes = await tab.memoryBytes();
+  const row = async (title: string): Promise<Cell[]> =>
+    alone(`${title}, KB`, ((await tab.memoryBytes()) - emptyBytes) / count / 1_000);
+  await tab.call("showCards", "memory", owner, count);
+  const synced = await row("memory for each subscribed record, after the first sync");
+  await tab.call("close");
+  await tab.reload();
+  await tab.call("showCards", "memory", owner, count);
+  const opened = await row("the same after opening the copy");
+  await tab.call("editShown", EDITED_ONE_IN);
+  const edited = await row(`the same after editing one record in ${EDITED_ONE_IN}`);
+  await tab.call("close");
+  return [synced, opened, edited];
 }
 
 /** Writes a collection of `count` records to the server. */

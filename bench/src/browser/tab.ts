@@ -90,6 +90,14 @@ export class Tab {
     throw new Error(`the page of ${this.#bundle.name} is not idle within a minute`);
   }
 
+  /** The JavaScript heap and the array buffers, after a garbage collection. */
+  async memoryBytes(): Promise<number> {
+    await this.untilIdle();
+    await this.#session.send("HeapProfiler.collectGarbage");
+    const { usedSize, backingStorageSize } = await this.#session.send("Runtime.getHeapUsage");
+    return usedSize + backingStorageSize;
+  }
+
   /** Runs one step of a benchmark. With `--profile`, the step's last run leaves a CPU profile. */
   async step<T>(name: string, work: () => Promise<T>): Promise<T> {
     const { profiles, name: library } = this.#bundle;

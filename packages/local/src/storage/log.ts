@@ -130,7 +130,8 @@ export class Log {
     const { meta, rows, base, newOrigin, purges, usesReserve, rewrites, onTurn } = write;
     const append = async (): Promise<Outcome> =>
       newOrigin ? "full" : this.#add(this.#next(meta, rows), { usesReserve, onTurn });
-    const rowsMax = PATCH_ROWS_MIN + PATCH_ROWS_PER_PAGE * base.rows.pages.length + base.edited.size;
+    const rowsMax =
+      PATCH_ROWS_MIN + PATCH_ROWS_PER_PAGE * base.rows.pages.length + base.edited.size;
     const isLarge = rows.length > rowsMax;
     const isDue = purges || isLarge || this.#patchRows > rowsMax || this.#bytes > this.#bytesMax;
     this.missing = new Map();

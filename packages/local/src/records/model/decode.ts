@@ -2,7 +2,15 @@
 import { type Fields, type RecordVersion, valueOfVersion } from "@vclock/protocol/internal";
 import type { Deletion, FieldVersion, InvalidRecord, StoredRecord } from "../api.js";
 import { authorField } from "./authors.js";
-import { contentOf, exists, FieldsView, isField, type Named, namedOf, onlyFields } from "./fields.js";
+import {
+  contentOf,
+  exists,
+  FieldsView,
+  isField,
+  type Named,
+  namedOf,
+  onlyFields,
+} from "./fields.js";
 import { Form } from "./form.js";
 import { check } from "./schema.js";
 import type { Stored } from "./stored.js";
