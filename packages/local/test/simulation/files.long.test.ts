@@ -10,6 +10,7 @@ testSeeds("files keep their promises", SEEDS, simulateFiles);
 
 it.each([
   [2_000_022, "two tabs on a slow link leave it idle between uploads that exceed the quota"],
+  [74, "a small file fits only when a larger upload has released its chunks"],
   [2_100_540, "a restore loses a removal by the second user of a device"],
   [2_100_021, "a restore brings back the released chunks of an upload above the quota"],
 ])("seed %i: %s", async (seed) => {

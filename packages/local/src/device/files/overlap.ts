@@ -8,7 +8,7 @@ import { type FileTask, isAtQuota } from "./tasks.js";
 
 const UPLOADS_MAX = 32;
 /** A larger file fills the link by itself. One at a time is in memory. */
-const SMALL_BYTES = 256 * 1024;
+export const SMALL_BYTES: number = 256 * 1024;
 
 /**
  * @param due in the order of `tasksOf`

@@ -6,6 +6,7 @@
  */
 import type { FileJob } from "../meta.js";
 import type { Failure } from "../state.js";
+import { SMALL_BYTES } from "./overlap.js";
 import { endsTask, type FileTask, isAtQuota, type TaskResult } from "./tasks.js";
 
 const PAUSE_MS_FIRST = 100;
@@ -88,6 +89,8 @@ export class Schedule {
       if (this.#pause("user", 1, nowMs)) this.#withoutUser.clear();
       this.#withoutUser.add(job.file.key);
     } else if (detail === "quota" && type === "upload") {
+      // The chunks of a larger upload may have taken its room. Its next attempt runs alone.
+      if (job.file.size <= SMALL_BYTES && !isAtQuota(job)) return;
       const factor = QUOTA_FACTOR * (effort.chunks + 1);
       const pauseMsMin = Math.min(QUOTA_IDLE_FACTOR * effort.tookMs, QUOTA_IDLE_MS_MAX);
       if (this.#pause("quota", factor, nowMs, pauseMsMin)) this.#refusedBytes = Infinity;

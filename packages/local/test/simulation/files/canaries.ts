@@ -76,7 +76,7 @@ export const FILE_CANARIES: readonly (readonly [string, string, number, SpaceCan
   [
     "the channel sends as any user",
     "owner",
-    10,
+    14,
     given(RequestQueue, "add", (submitted) => ({ ...submitted, owner: {} })),
   ],
   [
