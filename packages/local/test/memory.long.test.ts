@@ -57,7 +57,7 @@ it("a subscribed record takes at most 2.5 KB, also after edits", async () => {
   const view = await subscribe(local);
   expect(((await usedBytes()) - before) / RECORDS).toBeLessThan(2_500);
 
-  for (const at of Array(300).keys()) await view.cards.update(view.shown[at]!, { title: "edited" });
+  for (const at of Array(300).keys()) await view.cards.update(view.shown[at], { title: "edited" });
   await local.synced();
   expect(((await usedBytes()) - before) / RECORDS).toBeLessThan(2_500);
 }, 300_000);

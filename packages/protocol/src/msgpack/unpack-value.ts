@@ -111,7 +111,7 @@ class ValueReader {
     this.#bytes = bytes;
   }
 
-  /** Most values need none, and asking a short array for its buffer makes the engine allocate one. */
+  /** Most values need none, and a short array allocates its buffer only when it is asked for. */
   get #view(): DataView {
     const bytes = this.#bytes;
     this.#madeView ??= new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
