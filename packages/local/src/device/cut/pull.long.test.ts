@@ -1,0 +1,93 @@
+/** When a comparison ends a pull, and which digests count for it. @see SPEC.md D-5, D-10 */
+import { nodeId, VersionVector } from "@vclock/clock";
+import type { ChangesReply } from "@vclock/protocol";
+import { digestOf } from "@vclock/protocol/internal";
+import { describe, expect, it } from "vitest";
+import type { Answer, Asked, Connection } from "../machine/connection.js";
+import type { Connector } from "../machine/connector.js";
+import type { Core } from "../machine/core.js";
+import { MessageSizer } from "../machine/message-sizer.js";
+import { Stream } from "../machine/stream.js";
+import { firstMeta } from "../meta.js";
+import { State } from "../state.js";
+import { type PageRequest, Pull } from "./pull.js";
+
+const node = nodeId("s1~a");
+const { empty } = VersionVector;
+const upTo = (counter: number): VersionVector => VersionVector.of([[node, counter]]);
+const NO_VERSIONS = digestOf([], empty, empty);
+
+function replyAt(counter: number, fields: Partial<ChangesReply> = {}): ChangesReply {
+  const clocks = { next: upTo(counter), clock: upTo(counter), floor: empty };
+  return { type: "changesReply", id: 1, changes: [], server: "s1", ...clocks, ...fields };
+}
+
+function pullOfEmptyCopy(): Pull {
+  const meta = { ...firstMeta("device"), copied: ["a/"], clock: upTo(3), runs: ["old"] };
+  return new Pull({ state: new State(meta) }, ["a/"]);
+}
+
+describe("a comparison at a server that has moved on", () => {
+  function comparing(): Pull {
+    const pull = pullOfEmptyCopy();
+    pull.take(replyAt(5), "new", 0);
+    return pull;
+  }
+
+  it("ends the pull if no page differs", () => {
+    const pull = comparing();
+    expect(pull.isComplete).toBe(false);
+    pull.take(replyAt(9, { digest: NO_VERSIONS }), "new", 0);
+    expect(pull.isComplete).toBe(true);
+    expect(pull.since).toEqual(upTo(5));
+  });
+
+  it("is followed by changes if a page has differed", () => {
+    const pull = comparing();
+    pull.take(replyAt(9, { digest: NO_VERSIONS + 1 }), "new", 0);
+    pull.take(replyAt(9), "new", 0);
+    expect(pull.isComplete).toBe(false);
+    expect(pull.page(1, false).since).toEqual(upTo(5));
+  });
+
+  it("is followed by changes if a newer cut was required meanwhile", () => {
+    const pull = comparing();
+    pull.require(upTo(7));
+    pull.take(replyAt(9, { digest: NO_VERSIONS }), "new", 0);
+    expect(pull.isComplete).toBe(false);
+  });
+
+  it("is followed by changes if it has brought a newer receipt", () => {
+    const pull = comparing();
+    const receipts = [{ number: 1, print: 0, dot: { node, counter: 8 }, dots: [] }];
+    pull.take(replyAt(9, { digest: NO_VERSIONS, receipts }), "new", 0);
+    expect(pull.isComplete).toBe(false);
+  });
+
+  it("starts over at yet another boot id", () => {
+    const pull = comparing();
+    pull.take(replyAt(9, { digest: NO_VERSIONS }), "newer", 0);
+    pull.take(replyAt(9), "newer", 0);
+    expect(pull.page(1, false)).toMatchObject({ since: empty, wantsDigest: true });
+  });
+});
+
+it.each([
+  [4, "disconnected"],
+  [5, "reply"],
+])("digests that left before the changes up to 5, and have the clock %i: %s", (counter, type) => {
+  const request = pullOfEmptyCopy().firstDigests("new", 1) as PageRequest;
+  const reply = replyAt(counter, { digest: NO_VERSIONS });
+  const asked: Asked<ChangesReply>[] = [];
+  const core = { nowMs: 0, now: { nowMs: 0 }, effects: [] } as unknown as Core;
+  const stream = new Stream(core, request, {
+    connector: { ask: (_: unknown, each: never) => asked.push(each) } as unknown as Connector,
+    connection: { hasStreams: true } as Connection,
+    sizer: new MessageSizer(1 << 20),
+  });
+  asked[0]?.done({ type: "reply", reply, tookMs: 0, bytes: 1 });
+  stream.require(upTo(5));
+  const answers: Answer<ChangesReply>[] = [];
+  stream.take((answer) => answers.push(answer));
+  expect(answers).toMatchObject([{ type }]);
+});
