@@ -12,7 +12,7 @@ import type { Pair } from "./cases.js";
 import { RemoteTab } from "./remote-tab.js";
 
 export class Stage {
-  /** vclock as it comes is the first. */
+  /** The first is vclock with its defaults. */
   readonly sides: (Pair & { readonly title: string })[] = [];
   readonly #run: Run;
   readonly #browsers: readonly [BrowserContext, BrowserContext];
