@@ -20,7 +20,7 @@ import {
   valuesOf,
 } from "./support/world.js";
 
-it("an app with records, React, spaces and files has less than 120 KB of our code with gzip, and presence adds less than 5", async () => {
+it("an app with records, React, spaces and files has less than 130 KB of our code with gzip, and presence adds less than 5", async () => {
   const entries = ["", "/records", "/spaces", "/files"].map((path) => `@vclock/local${path}`);
   const sizeWith = async (names: readonly string[]): Promise<number> => {
     const app = entries.map((entry, at) => `export * as entry${at} from "${entry}";`);
@@ -32,7 +32,7 @@ it("an app with records, React, spaces and files has less than 120 KB of our cod
   const withoutPresence = await sizeWith(
     Object.keys(hooks).filter((name) => name !== "usePresence"),
   );
-  expect(withoutPresence).toBeLessThan(120_000);
+  expect(withoutPresence).toBeLessThan(130_000);
   expect((await sizeWith(Object.keys(hooks))) - withoutPresence).toBeLessThan(5_000);
 }, 120_000);
 

@@ -30,6 +30,8 @@ it.skipIf(!canRun)(
       publicListen: { port: publicPort },
       trustedProxies: [LOOPBACK],
       allowedOrigins: [app.origin],
+      // The test looks for texts in what Bob receives.
+      compression: false,
       logLevel: "silent",
     });
     onTestFinished(() => server.stop());
@@ -110,7 +112,7 @@ it.skipIf(!canRun)(
     await bob.until('await values(space.prefix + "plan")', []);
     await bob.until("[local.status.pending, local.prefixes.get(own.prefix)]", [0, "current"]);
     const received = Buffer.concat(bob.received).toString("latin1");
-    expect(received).toContain("written offline");
+    expect(received).toContain("Ann's");
     expect(received).not.toContain("the secret");
     await ann.sync();
     expect(await ann.run("return troubles;")).toEqual([]);
