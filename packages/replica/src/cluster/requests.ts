@@ -100,6 +100,8 @@ export class Requests extends RequestFlow {
       const { origin, wait } = waiting;
       if (origin.type !== "client" || wait.type === "acknowledgements" || wait.type === "forwarded")
         continue;
+      // A request that stands may have had replies, and would start over.
+      if (origin.mayStand === true && wait.type === "change") continue;
       const request = withTimeLeft(waiting.request, waiting.deadlineMs - this.#deps.core.nowMs);
       released.push({ ...origin, type: "request", request });
       this.table.drop(waiting);

@@ -124,7 +124,8 @@ export class Changes {
     this.#answerBytes = 0;
     for (const waiting of this.#due) {
       if (++answers > ANSWERS_MAX || this.#answerBytes >= ANSWER_BYTES_MAX) break;
-      if (this.#walks >= WALKS_MAX || this.#answerEntries >= ANSWER_ENTRIES_MAX) break;
+      const entries = this.#answerEntries + this.#shared.compared;
+      if (this.#walks >= WALKS_MAX || entries >= ANSWER_ENTRIES_MAX) break;
       this.#due.delete(waiting);
       this.#table.guard(waiting, () => this.#answer(waiting));
     }

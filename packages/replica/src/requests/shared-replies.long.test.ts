@@ -3,11 +3,11 @@ import type { ChangesReply, ChangesRequest } from "@vclock/protocol";
 import { expect, it } from "vitest";
 import { Cluster } from "../../test/support/cluster.js";
 import { changesRequest } from "../../test/support/follower.js";
+import { valueOf } from "../../test/support/values.js";
 
 const WAIT_MS = 5_000;
 
-function setUp() {
-  const cluster = new Cluster(1);
+function setUp(cluster = new Cluster(1)) {
   const { world } = cluster;
   cluster.update("s1", "first", "v");
   let client = 1_000_000;
@@ -68,4 +68,37 @@ it("a request stands until its time is up, or its client is gone", () => {
   expect(leaving.keys()).toEqual([["a/1"], ["a/2"]]);
   expect(staying.keys()).toEqual([["a/1"], ["a/2"], ["a/3"], []]);
   expect(waiting()).toBe(0);
+});
+
+it("the search for a shared reply counts towards the work of a step", () => {
+  const { cluster, world, follow } = setUp();
+  const followers = Array.from({ length: 100 }, () => follow("a/"));
+  const change = { value: valueOf("v"), context: undefined, ttlMs: undefined };
+  const others = Array.from({ length: 900 }, (_, at) => ({ key: `b/${at}`, ...change }));
+  const terms = { id: 1, session: undefined, returnVersions: false, timeoutMs: WAIT_MS };
+  const update = { type: "update", key: "a/1", consistency: "one", others } as const;
+  world.request("s1", { ...update, ...change, ...terms });
+  world.commit("s1");
+  const answered = () => followers.filter(({ replies }) => replies().length > 0).length;
+  expect(answered()).toBeLessThan(20);
+  for (let step = 0; step < 10; step++) world.step("s1", [{ type: "tick" }]);
+  expect(followers.map(({ keys }) => keys())).toEqual(followers.map(() => [["a/1"]]));
+  expect(cluster.status("s1").waitingRequests).toBe(100);
+});
+
+it("a request that stands does not start over when its server takes a new id", () => {
+  const { cluster, world, follow } = setUp(new Cluster(3, { confirmMs: 100 }));
+  world.crash("s1");
+  world.start("s1");
+  world.connect("s1", "s2");
+  world.settle();
+  const standing = follow("a/");
+  cluster.update("s2", "a/1", "v");
+  world.settle();
+  expect(standing.keys()).toEqual([["a/1"]]);
+  world.pass(100);
+  cluster.askUpdate("s1", "b/1", "v");
+  world.settle();
+  expect(world.ends).toMatchObject([{ end: { type: "new-id" } }]);
+  expect(standing.keys()).toEqual([["a/1"]]);
 });

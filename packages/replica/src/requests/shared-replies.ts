@@ -32,12 +32,19 @@ export class SharedReplies {
   readonly #recent: RecentChanges;
   /** `undefined` if not all keys are in memory. */
   readonly #beyond = new Map<VersionVector, Beyond | undefined>();
+  #compared = 0;
 
   constructor(recent: RecentChanges) {
     this.#recent = recent;
   }
 
+  /** How many keys it has compared with the prefixes of requests in this step. */
+  get compared(): number {
+    return this.#compared;
+  }
+
   clear(): void {
+    this.#compared = 0;
     if (this.#beyond.size > 0) this.#beyond.clear();
   }
 
@@ -54,6 +61,7 @@ export class SharedReplies {
     make: () => ChangesReply | undefined,
   ): ChangesReply | undefined {
     const beyond = isPlain(request) ? this.#keysBeyond(since, clock) : undefined;
+    this.#compared += beyond?.keys.length ?? 0;
     const places = beyond && placesIn(beyond, prefixes);
     if (beyond === undefined || !places) return make();
     const known = beyond.replies.get(places);
