@@ -194,3 +194,16 @@ it("a device that gives much credit and reads nothing gets only what its socket 
   expect(await stream.end()).toMatchObject({ type: "streamEnd" });
   expect(stream.keys).toContain(`${SPACE}k/59`);
 });
+
+it("streams that get no credit end, even if they fill their connection", async () => {
+  const limits = { requestMsMax: 2_000, requestsPerClientMax: 2 };
+  const { host, socket } = await start("server", { limits });
+  await fill(host, 3);
+  const client = await socket("reader");
+  const stream = new TestStream(client, SPACE, { limit: 1, window: 1 });
+  client.post(listing(SPACE, { limit: 1, window: 1 }));
+  // The server reads this only when a stream has ended.
+  await stream.settle();
+  expect(await stream.end()).toMatchObject({ type: "streamEnd" });
+  expect(stream.replies).toHaveLength(1);
+});

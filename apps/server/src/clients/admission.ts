@@ -312,7 +312,12 @@ export class Admission {
     };
     const pause = (): void => {
       this.#endAsking(client, waiting);
-      waiting.giveUp = paused;
+      // A connection that is not read gives no credit, and does not show that its client has left.
+      const timer = setTimeout(() => {
+        waiting.stream?.end();
+        transport.changed?.();
+      }, this.#requestMsMax);
+      waiting.giveUp = () => clearTimeout(timer);
     };
     const forget = (): void => this.#forget(client, waiting);
     const isAlone = this.#isAlone;
@@ -541,9 +546,6 @@ function newPools(requestsMax: number, watchesMax: number): Pools {
 function outcomeOf(sent: ClientReply): string {
   return sent.type === "errorReply" ? (sent.reason ?? sent.code) : "ok";
 }
-
-/** A stream between two replies waits outside the replica, and has nothing to cancel. */
-function paused(): void {}
 
 function endWait(waiting: Waiting): void {
   waiting.giveUp?.();

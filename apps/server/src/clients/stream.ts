@@ -97,7 +97,7 @@ export class Stream {
     if (this.#state === "ended") return false;
     const { session, outlet, pause, forget } = this.#parts;
     if (reply.type !== "changesReply") forget();
-    else if (!this.#position.sent(reply, outlet.sentBytes(), nowMs) || this.#isLast) this.#end();
+    else if (!this.#position.sent(reply, outlet.sentBytes(), nowMs) || this.#isLast) this.end();
     else if (isStanding && this.#hasRoom() && this.#dueMs() <= nowMs && session.admitNow()) {
       this.#askedAtMs = nowMs;
       return true;
@@ -111,7 +111,7 @@ export class Stream {
 
   credit(credit: Credit): void {
     if (this.#position.credit(credit)) this.resume(performance.now());
-    else this.#end();
+    else this.end();
   }
 
   resume(nowMs: number): void {
@@ -119,6 +119,11 @@ export class Stream {
     this.#askedAtMs = Math.max(nowMs, this.#dueMs());
     this.#state = "asking";
     this.#parts.ask(this.#position.request(this.#askedAtMs), nowMs, this.#askedAtMs - nowMs);
+  }
+
+  end(): void {
+    this.#parts.forget();
+    this.#parts.outlet.end(this.#id);
   }
 
   #hasRoom(): boolean {
@@ -130,11 +135,6 @@ export class Stream {
     const rate = this.isWatch ? this.#parts.session.user.requestsPerSecond : undefined;
     const pauseMs = rate === undefined ? 0 : 1_000 / (WATCH_SHARE * rate);
     return this.#askedAtMs + Math.min(pauseMs, PAUSE_MS_MAX);
-  }
-
-  #end(): void {
-    this.#parts.forget();
-    this.#parts.outlet.end(this.#id);
   }
 }
 
