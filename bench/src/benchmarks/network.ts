@@ -101,10 +101,11 @@ function afterRestart(factor: number): Prepare {
 }
 
 function rowsOf(measured: readonly Record<string, number>[][], sides: number): Cell[][] {
-  return Object.keys(measured[0]?.[0] ?? {}).map((title) => {
+  const rowOf = (title: string): Cell[] => {
     const of = (side: number): Rounds => measured[side]?.map((figures) => figures[title]) ?? [];
     const others = Array.from({ length: sides - 1 }, (_, at) => of(at + 1));
     const compared = others.flatMap((theirs) => [medianOf(theirs), ratio(of(0), theirs)]);
     return [title, medianOf(of(0)), ...compared];
-  });
+  };
+  return Object.keys(measured[0]?.[0] ?? {}).map(rowOf);
 }
