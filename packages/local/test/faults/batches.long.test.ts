@@ -1,5 +1,6 @@
 /** Increments that travel with other changes. @see SPEC.md R-17, D-3, D-18 */
 import { LOOPBACK } from "@vclock/toolkit/ports";
+import { TcpLink } from "@vclock/toolkit/tcp-link";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { type DeviceStorage, type Local, memoryStorage } from "../../src/index.js";
 import { contentOf, deviceOf, rulesFor } from "../support/device.js";
@@ -119,4 +120,34 @@ describe.each([
     expect(await contentOf(client)).toEqual(expected);
     expect(await contentOf(local)).toEqual(expected);
   });
+});
+
+it("an open tab goes on after c9607f31 has split a batch, and has left its lead in flight", async () => {
+  const { ports, httpPorts } = await startCluster(1, { admin: { port: 0 } });
+  const { storage, client, expected } = await interrupted(ports, false, false);
+  await client.update("a/{t}n4", "text");
+  const { local, sync } = await deviceOf(ports, { storage });
+  const link = await TcpLink.open({ host: LOOPBACK, port: httpPorts()[0] as number });
+  onTestFinished(() => link.close());
+  let isRefused = false;
+  let isSplit = false;
+  const append: DeviceStorage["append"] = async (entry) => {
+    const bytes = Buffer.from(entry.bytes);
+    isRefused ||= bytes.includes("wasSent");
+    if (isRefused) link.set({ toServer: "drop", toClient: "drop" });
+    const outcome = await storage.append(entry);
+    isSplit ||= isRefused && bytes.includes("first");
+    return outcome;
+  };
+  const options = { servers: [`ws://${LOOPBACK}:${link.port}`], prefixes: ["a/"] };
+  const release = await loadRelease();
+  const old = await release.openLocal({ ...options, storage: { ...storage, append } });
+  onTestFinished(() => old.close());
+  await eventually(() => expect(isSplit).toBe(true));
+  link.set("reset");
+  await old.close();
+
+  await sync().catch(() => {});
+  expect(local.status).toMatchObject({ pending: 0, rejected: 1 });
+  expect(await contentOf(client)).toEqual({ ...expected, "a/{t}n4": ["text"] });
 });

@@ -23,9 +23,10 @@ export function isBatch(changes: readonly Change[]): boolean {
 export function markBatch(draft: Draft, changes: readonly Change[], push: number): void {
   if (!isBatch(changes)) return;
   // Earlier pushes are not repeated, and two leads would have the same serial.
-  for (const change of draft.sent())
-    if (change.batch?.isFirst && change.push !== push)
-      draft.setChange(change, { batch: undefined });
+  for (const change of draft.sent().filter((each) => each.push !== push)) {
+    if (change.serial === LEAD_SERIAL) draft.setChange(change, undefined);
+    else if (change.batch?.isFirst) draft.setChange(change, { batch: undefined });
+  }
   for (const [at, change] of changes.entries())
     if (change.amount !== undefined)
       draft.setChange(change, { batch: { push, isFirst: at === 0 } });
@@ -43,9 +44,14 @@ export function spelledOut(changes: readonly Change[]): Change[] {
   });
 }
 
-/** Undoes {@link spelledOut}. */
+/**
+ * Undoes {@link spelledOut}, for the changes of one key. An earlier release that has split a batch
+ * sends its lead in a push of its own. That lead stays, because the push may be in flight.
+ */
 export function asMade<C extends Change>(changes: readonly C[]): C[] {
   const withoutValue = (change: C): C =>
     change.amount === undefined ? change : { ...change, value: undefined };
-  return changes.filter(({ serial }) => serial !== LEAD_SERIAL).map(withoutValue);
+  const isOwnPush = ({ push }: C): boolean =>
+    push !== undefined && !changes.some(({ batch }) => batch?.push === push);
+  return changes.filter((each) => each.serial !== LEAD_SERIAL || isOwnPush(each)).map(withoutValue);
 }
