@@ -78,6 +78,11 @@ export class Puller {
   /** The stream that waits for changes, and the one with the pages of the pull. */
   #watch: Stream | undefined;
   #pages: Stream | undefined;
+  /**
+   * Whether a pull has run since the watch began. In a site, that pull can have keys that are newer
+   * than its clock, so a reply of the watch could take them back.
+   */
+  #isWatchOutdated = false;
   /** The digests that were asked for together with the changes that come before them. */
   #digests: Stream | undefined;
   /** The connection on which the device has got all its receipts, and on which it has tried to. */
@@ -229,6 +234,7 @@ export class Puller {
     const connector = this.#connector;
     const sizer = this.#sizer;
     const page = pull.page(sizer.bytes, greets);
+    this.#isWatchOutdated = connection.parts > 1;
     if (page.wantsDigest && this.#digests !== undefined && !pull.overlay.hasHoles) {
       this.#pages?.end();
       this.#pages = this.#digests;
@@ -280,6 +286,7 @@ export class Puller {
   #takeWatched(connection: Connection, prefixes: readonly string[]): void {
     const watch = this.#watch;
     if (watch?.connection !== connection || !watch.hasAnswer) return;
+    if (this.#isWatchOutdated) return watch.end();
     const pull = this.#begin(prefixes);
     const request = pull.page(0, false);
     const sent = this.#sent(pull, connection, request, watch.opened);
@@ -300,6 +307,7 @@ export class Puller {
     const request = { ...this.#begin(prefixes).page(sizer.bytes, false), waitMs: WAIT_MS };
     if (this.#watch?.connection === connection && this.#watch.covers(request)) return;
     this.#watch?.end();
+    this.#isWatchOutdated = false;
     this.#watch = new Stream(this.#core, request, {
       connector: this.#connector,
       connection,
