@@ -16,6 +16,7 @@ import { RESERVED_MARK, RESERVED_TAG, startsWith } from "../values/marked-values
 import type { Value, Version } from "../messages/value.js";
 import { sharedLength } from "./columns.js";
 import { Fingerprint } from "./fingerprint.js";
+import { type Stamped, VersionHasher } from "./version-hasher.js";
 
 const STUB = [...RESERVED_MARK, 3];
 /** The maximum size of a stub. */
@@ -36,8 +37,6 @@ export interface Stub {
 const stubFields = packed(
   record<Stub>("stub", { size: integer(0, REPLY_FRAME_BYTES_MAX), fingerprint: integer(0) }),
 );
-
-type Stamped = Pick<Version, "dot" | "value"> & { readonly writtenAtMs?: number | undefined };
 
 export function fingerprintOfValue({ tag, bytes }: Value): number {
   return new Fingerprint().add([tag], bytes).value;
@@ -107,12 +106,12 @@ export function digestOf(
   since: VersionVector | undefined,
   next: VersionVector,
 ): number {
+  const hasher = new VersionHasher();
   let digest = 0;
   for (const { key, versions } of keys) {
-    for (const { dot, value, writtenAtMs } of versions) {
-      if (!isInPage(dot, since, next)) continue;
-      const head = [key, dot.node, dot.counter, writtenAtMs, value.tag];
-      digest = (digest + (new Fingerprint().add(head, value.bytes).value % DIGESTS)) % DIGESTS;
+    for (const version of versions) {
+      if (!isInPage(version.dot, since, next)) continue;
+      digest = (digest + (hasher.hash(key, version) % DIGESTS)) % DIGESTS;
     }
   }
   return digest;

@@ -3,8 +3,15 @@
  * Receipts store it, so it never changes.
  */
 export class Fingerprint {
-  #high = 0x811c9dc5;
+  #high = 0x811c9dc5 | 0;
   #low = 0x1b873593;
+
+  /** @param start a fingerprint to continue, which stays as it is */
+  constructor(start?: Fingerprint) {
+    if (start === undefined) return;
+    this.#high = start.#high;
+    this.#low = start.#low;
+  }
 
   get value(): number {
     return (this.#high >>> 11) * 2 ** 32 + (this.#low >>> 0);
@@ -12,7 +19,10 @@ export class Fingerprint {
 
   /** @param head mixed in as JSON, before the bytes */
   add(head: readonly unknown[], bytes: Uint8Array | undefined): this {
-    const text = JSON.stringify(head);
+    return this.addText(JSON.stringify(head), bytes);
+  }
+
+  addText(text: string, bytes?: Uint8Array): this {
     const { length } = text;
     const end = length + (bytes?.length ?? 0);
     // Fields would hold these numbers as objects, which is several times slower.

@@ -33,7 +33,8 @@ interface Search {
 }
 
 export function isWithin(prefixes: readonly string[], key: string): boolean {
-  return prefixes.some((prefix) => key.startsWith(prefix));
+  // With a prefix as long as that of a space, `startsWith` takes several times as long.
+  return prefixes.some((prefix) => key.slice(0, prefix.length) === prefix);
 }
 
 export class PrefixDots {
