@@ -9,6 +9,7 @@ import type { AddressInfo, Server, Socket } from "node:net";
 import { createServer, type Server as TlsServer } from "node:tls";
 import { encodeHello } from "@vclock/protocol";
 import { formatAddress } from "@vclock/protocol/internal";
+import { Arrivals } from "./arrivals.js";
 import { addressOf, UNKNOWN } from "./connection.js";
 import { codeOf, ListenError, messageOf } from "../errors/errors.js";
 import type { Log } from "../log/log.js";
@@ -87,6 +88,7 @@ export class Acceptor {
    * come first.
    */
   readonly #unidentified = new Map<string, Unidentified>();
+  readonly #arrivals = new Arrivals();
 
   constructor(options: AcceptorOptions) {
     this.#options = options;
@@ -142,7 +144,7 @@ export class Acceptor {
   #accept(socket: Socket): void {
     // The event `close` follows.
     socket.on("error", () => undefined);
-    socket.once("readable", () => this.#look(socket));
+    socket.once("readable", () => this.#arrivals.add(() => this.#look(socket)));
     this.expect(socket);
   }
 
@@ -164,7 +166,7 @@ export class Acceptor {
 
   #look(socket: Socket): void {
     const { trust, requiresTls, asksForCertificate } = this.#options;
-    const chunk = socket.read() as Buffer | null;
+    const chunk = socket.destroyed ? null : (socket.read() as Buffer | null);
     if (chunk === null) {
       socket.destroy();
       return;
