@@ -247,7 +247,12 @@ describe("files", { timeout: 120_000 }, () => {
     await sync();
     await files.synced();
     await eventually(async () => expect(await countOnDisk(folder)).toBe(2));
-    expect((await files.get(refs[0])).type).toBe("ready");
+    // The uploads ran together, so any two may be left.
+    for (const at of [1, 2, 3, 0]) {
+      const usedAtMs = Date.now();
+      await eventually(() => expect(Date.now()).toBeGreaterThan(usedAtMs));
+      expect((await files.get(refs[at])).type).toBe("ready");
+    }
     await goOffline();
     const states = await Promise.all(refs.map((file) => files.get(file)));
     expect(states.map(({ type }) => type)).toEqual(["ready", "missing", "missing", "ready"]);

@@ -93,7 +93,8 @@ describe("a Yjs document", { timeout: 120_000 }, () => {
     await ann.goOffline();
     for (let at = 0; at < 60; at++) await ann.type(line(`${at}`));
     await ann.sync();
-    expect(await keysOf(ann.local)).not.toContain(part);
+    await eventually(async () => expect(await keysOf(ann.local)).not.toContain(part));
+    await ann.sync();
     expect(await freshText(world)).toBe(ann.read());
   });
 

@@ -5,9 +5,11 @@ import { dot, nodeId, VersionVector } from "@vclock/clock";
 import { type ChangedKey, type ChangesRequest, FRAME_HEADER_BYTES } from "@vclock/protocol";
 import { decodeDeviceReply } from "@vclock/protocol/internal";
 import { beforeEach, expect, it, vi } from "vitest";
-import { Compressor } from "./compressor.js";
 
 vi.mock("node:zlib", { spy: true });
+// Another test file of this worker may have loaded the module without the spy.
+vi.resetModules();
+const { Compressor } = await import("./compressor.js");
 beforeEach(() => void vi.mocked(deflateRawSync).mockClear());
 
 const deflatedBytes = (): number =>
@@ -17,7 +19,11 @@ function changeOf(key: string, bytes: Uint8Array): ChangedKey {
   return { key, versions: [{ dot: dot(nodeId("s1~a"), 1), value: { tag: 0, bytes } }] };
 }
 
-function encode(compressor: Compressor, changes: ChangedKey[], id = 1): Uint8Array | undefined {
+function encode(
+  compressor: InstanceType<typeof Compressor>,
+  changes: ChangedKey[],
+  id = 1,
+): Uint8Array | undefined {
   const { empty } = VersionVector;
   const request = { prefix: "a/", device: { writer: "w", prefixes: ["b/", `users/${id}/`] } };
   const rest = { next: empty, clock: empty, floor: empty, server: "s1", receipts: [] };

@@ -55,7 +55,8 @@ export class Compressor {
     this.#turnBytes += CALL_BYTES;
     if (bytes.length > 4 * SAMPLE_BYTES && looksRandom(bytes)) return undefined;
     this.#turnBytes += bytes.length;
-    return deflateRawSync(bytes, OPTIONS);
+    // In tests with jsdom, a Buffer is no instance of the global Uint8Array.
+    return new Uint8Array(deflateRawSync(bytes, OPTIONS));
   }
 
   #endTurn(): void {

@@ -146,6 +146,7 @@ function isRow([key, { versions, changes, rejected, lost, aliases }]: Pair<Row>)
     Number.isFinite(change.atMs) &&
     (change.value === undefined || isValue(change.value));
   return (
+    typeof key === "string" &&
     versions.every(isVersion) &&
     changes.every(isChange) &&
     rejected.every(isChange) &&
