@@ -37,6 +37,11 @@ export class Compressor {
   /** The last sections in this turn of the event loop. */
   #last: { readonly sections: Section[]; readonly packed: PackedSection[] | undefined } | undefined;
   #turnBytes = 0;
+  readonly #deflateRaw: typeof deflateRawSync;
+
+  constructor(deflateRaw: typeof deflateRawSync = deflateRawSync) {
+    this.#deflateRaw = deflateRaw;
+  }
 
   /** @returns the whole frame, or `undefined` if the reply is to be sent as it is */
   encode(request: ChangesRequest, reply: ChangesReply): Uint8Array | undefined {
@@ -53,22 +58,22 @@ export class Compressor {
   #deflate(bytes: Uint8Array): Uint8Array | undefined {
     if (bytes.length < BYTES_MIN || this.#turnBytes >= TURN_BYTES_MAX) return undefined;
     this.#turnBytes += CALL_BYTES;
-    if (bytes.length > 4 * SAMPLE_BYTES && looksRandom(bytes)) return undefined;
+    if (bytes.length > 4 * SAMPLE_BYTES && this.#looksRandom(bytes)) return undefined;
     this.#turnBytes += bytes.length;
     // In tests with jsdom, a Buffer is no instance of the global Uint8Array.
-    return new Uint8Array(deflateRawSync(bytes, OPTIONS));
+    return new Uint8Array(this.#deflateRaw(bytes, OPTIONS));
+  }
+
+  /** The keys come first, so the sample has only values if these take most of the room. */
+  #looksRandom(bytes: Uint8Array): boolean {
+    const sample = bytes.subarray(bytes.length >> 2).subarray(0, SAMPLE_BYTES);
+    return this.#deflateRaw(sample, OPTIONS).length > SAMPLE_RATIO_MAX * SAMPLE_BYTES;
   }
 
   #endTurn(): void {
     this.#last = undefined;
     this.#turnBytes = 0;
   }
-}
-
-/** The keys come first, so the sample has only values if these take most of the room. */
-function looksRandom(bytes: Uint8Array): boolean {
-  const sample = bytes.subarray(bytes.length >> 2).subarray(0, SAMPLE_BYTES);
-  return deflateRawSync(sample, OPTIONS).length > SAMPLE_RATIO_MAX * SAMPLE_BYTES;
 }
 
 function areSame(a: readonly Section[], b: readonly Section[]): boolean {
