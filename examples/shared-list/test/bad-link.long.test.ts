@@ -122,7 +122,8 @@ it.skipIf(chromiumPath === undefined)(
     }
     expect(sizes.length).toBeGreaterThan(3);
     expect(sizes).toEqual(sizes.toSorted((a, b) => a - b));
-    expect(link.bytes.toClient).toBeGreaterThan(ITEMS * ITEM_BYTES);
+    // Compression undoes the base64 of the titles.
+    expect(link.bytes.toClient).toBeGreaterThan(0.75 * ITEMS * ITEM_BYTES);
     await page.getByLabel("Search").fill("Item 0 ");
     await page.getByText(/^Item 0 /).waitFor();
     await page.getByLabel("Search").clear();

@@ -1,3 +1,4 @@
+import { randomBytes } from "node:crypto";
 import { expect, it } from "vitest";
 import { BACKEND, startIssuer } from "../support/issuer.js";
 import { personOf, share } from "../support/people.js";
@@ -11,7 +12,7 @@ it("the members of a space that is too large can be managed, and synced() tries 
   await Promise.all([first.ann.local.close(), first.bob.local.close()]);
   const backend = await clientOf(ports, BACKEND);
   const keys = Array.from({ length: 138 }, (_, at) => `${space.prefix}data/${at}`);
-  for (const key of keys) await backend.update(key, new Uint8Array(1_000_000));
+  for (const key of keys) await backend.update(key, randomBytes(1_000_000));
 
   const ann = await personOf("ann", issuer, ports);
   const bob = await personOf("bob", issuer, ports);
