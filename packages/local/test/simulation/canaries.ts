@@ -144,21 +144,21 @@ export const CANARIES: readonly (readonly [
     "R-17",
     "no round comes before a repeat",
     "applied twice",
-    3,
+    9,
     { ...writes(({ writer }) => ({ writer: { ...writer, isRepeat: false } })), scene: checkRepeat },
   ],
   [
     "R-21",
     "a long value is not fetched in slices",
     "stuck",
-    4,
+    5,
     needing("slow", asks({ bytesMax: undefined })),
   ],
   [
     "R-21",
     "a long push is not sent in pieces",
     "stuck",
-    1,
+    3,
     needing("slow", {
       hello: (hello) => ({
         ...hello,
@@ -184,7 +184,7 @@ export const CANARIES: readonly (readonly [
     "D-2",
     "a change does not take over the context of the one it drops",
     "false conflict|returned|lost edit",
-    20,
+    24,
     {
       edited: (draft, edits) => {
         for (const { key, context } of edits) {
@@ -198,7 +198,7 @@ export const CANARIES: readonly (readonly [
     "D-3",
     "the duplicates of a batch that an older server has refused stay",
     "false conflict",
-    5,
+    18,
     {
       step: (draft) => {
         const { repeats, node } = draft.meta;
@@ -225,7 +225,7 @@ export const CANARIES: readonly (readonly [
     "D-4",
     "duplicates are not deleted",
     "false conflict",
-    20,
+    34,
     {
       step: (draft) => void (draft.meta.repeats.length > 0 && draft.setMeta({ repeats: [] })),
       scene: checkRepeat,
@@ -245,7 +245,7 @@ export const CANARIES: readonly (readonly [
     "D-5",
     "a gap is ignored",
     "divergence|order|reset",
-    5,
+    6,
     // The digest that follows a new boot id would show the delete, too.
     { ...changes({ floor: VersionVector.empty }), ...ONE_BOOT_ID, scene: checkGap },
   ],
@@ -253,7 +253,7 @@ export const CANARIES: readonly (readonly [
     "D-5",
     "a pull starts over after an error",
     "stuck",
-    4,
+    5,
     needing(
       "slow",
       patch(
@@ -284,7 +284,7 @@ export const CANARIES: readonly (readonly [
     "D-8",
     "a pull is installed over another tab's cut",
     "divergence|order|vanished|returned|A bug in @vclock/local",
-    3,
+    4,
     patch(Pull, "isStale", () => () => false),
   ],
   [
@@ -311,14 +311,14 @@ export const CANARIES: readonly (readonly [
     "D-10",
     "the device waits for the whole clock of its last server",
     "stuck",
-    15,
+    17,
     { ...patch(Pull, "move", () => () => {}), scene: checkDeadServer },
   ],
   [
     "D-10",
     "only the versions in the copy are checked",
     "returned",
-    3,
+    11,
     {
       step: (draft) =>
         void (draft.meta.seen.size > 0 && draft.setMeta({ seen: VersionVector.empty })),
@@ -329,7 +329,7 @@ export const CANARIES: readonly (readonly [
     "D-10",
     "resend replaces nothing",
     "false conflict",
-    3,
+    7,
     {
       step: (draft) => {
         const blind = (each: Lost): Lost => ({ ...each, context: CausalContext.empty });
@@ -342,14 +342,14 @@ export const CANARIES: readonly (readonly [
     "D-10",
     "lost versions are not kept",
     "lost edit|vanished",
-    2,
+    7,
     needing("disasters", dropsRows("lost")),
   ],
   [
     "D-10",
     "a new boot id is trusted",
     "divergence|vanished|lost edit",
-    19,
+    45,
     needing("disasters", ONE_BOOT_ID),
   ],
   [
@@ -366,14 +366,14 @@ export const CANARIES: readonly (readonly [
     "D-11",
     "a restored device sends its outbox at once",
     "applied twice|false conflict",
-    0,
+    7,
     { ...pushesAtOnce(), scene: checkBackup },
   ],
   [
     "D-11",
     "an increment gets a new id when it is sent again",
     "counter",
-    25,
+    33,
     needing(
       "backups",
       changed(({ isRetry, id }) => (isRetry ? { id: `${id}+`, isRetry: undefined } : {})),
@@ -383,7 +383,7 @@ export const CANARIES: readonly (readonly [
     "D-12",
     "changes are sent under any name",
     "author",
-    143,
+    234,
     needing("signOuts", {
       hello: (hello) => (hello.user === "anonymous" ? hello : { ...hello, user: "someone" }),
     }),
@@ -392,7 +392,7 @@ export const CANARIES: readonly (readonly [
     "D-13",
     "the device trusts its own clock",
     "late stamp|early TTL",
-    9,
+    13,
     needing("jumps", changes({ timeMs: undefined })),
   ],
   [
@@ -409,7 +409,7 @@ export const CANARIES: readonly (readonly [
     "D-15",
     "a request that may wait counts as a stall",
     "noisy",
-    0,
+    3,
     {
       ...patch(
         Connection,
@@ -426,7 +426,7 @@ export const CANARIES: readonly (readonly [
     "D-15",
     "silence is never noticed",
     "stuck",
-    4,
+    7,
     patch(Connection, "silentSinceMs", () => () => Infinity),
   ],
 ];

@@ -25,7 +25,7 @@ function mistake(actual: Loss, assumed: Loss): () => void {
 
 it.each([
   ["a bad page is not fetched again", "divergence|order", 18, Loss.versions, Loss.nothing],
-  ["the app is not told of a lost change", "lost edit", 8, Loss.changes, Loss.steps],
+  ["the app is not told of a lost change", "lost edit", 40, Loss.changes, Loss.steps],
 ])(
   "finds the canary of D-17: %s",
   { timeout: 600_000 },

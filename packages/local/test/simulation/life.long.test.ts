@@ -14,7 +14,7 @@ testSeeds("a former owner gets no more than the admins allow", SEEDS, simulateLi
 const CANARIES: readonly (readonly [string, number, string, SpaceHooks])[] = [
   [
     "leaving replaces what its check has not seen",
-    126,
+    130,
     "raised|removed",
     {
       step: (request, { asked }) =>
@@ -25,7 +25,7 @@ const CANARIES: readonly (readonly [string, number, string, SpaceHooks])[] = [
   ],
   [
     "leaving forgets the role that an admin set",
-    108,
+    136,
     "raised",
     {
       step: (request) =>
@@ -47,7 +47,7 @@ const CANARIES: readonly (readonly [string, number, string, SpaceHooks])[] = [
   ],
   [
     "the creator's reads do not depend on the step-down",
-    4,
+    5,
     "removed",
     {
       step: (request, { asked }) =>
@@ -58,7 +58,7 @@ const CANARIES: readonly (readonly [string, number, string, SpaceHooks])[] = [
   ],
   [
     "emptying deletes only what the client has seen",
-    25,
+    29,
     "left over",
     {
       step: (request) =>

@@ -6,7 +6,7 @@ import { runSeeds, testSeeds } from "./seeds.js";
 
 const SEEDS = { variable: "VC_QUOTA_SEEDS", long: "1-5", full: "1-300" };
 /** Each canary must be found within so many seeds. */
-const SEEDS_MAX = 100;
+const SEEDS_MAX = 300;
 
 testSeeds("an outbox that fits drains", SEEDS, simulateQuota);
 

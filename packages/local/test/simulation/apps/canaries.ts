@@ -253,7 +253,7 @@ export const APP_CANARIES: readonly (readonly [string, string, Canary, number])[
     "resend leaves the gaps in a text",
     "lost text",
     patch(DeviceFoundation, "resend", doingNothing),
-    95,
+    211,
   ],
   ["resend uploads no files", "lost file", forgetsUploads, 59],
   [

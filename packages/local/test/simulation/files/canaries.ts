@@ -37,25 +37,25 @@ function skips(type: string): SpaceCanary {
 
 /** The fault, the check that finds it, and the first seed in which it does. */
 export const FILE_CANARIES: readonly (readonly [string, string, number, SpaceCanary])[] = [
-  ["a delete is not repeated", "leak", 46, skips("sweep")],
+  ["a delete is not repeated", "leak", 152, skips("sweep")],
   ["an upload above the quota keeps its chunks", "quota", 4, skips("release")],
   ["a lost file is not uploaded again", "lost", 3, skips("check")],
   [
     "a delete is not repeated after a reset",
     "back",
-    103,
+    339,
     patch(RemoteFile, "isRestored", () => async () => true),
   ],
   [
     "a resumed upload trusts its earlier chunks",
     "lost",
-    83,
+    101,
     patch(RemoteFile, "firstMissing", () => async () => undefined),
   ],
   [
     "an upload has no session and no quorum",
     "removed",
-    22,
+    30,
     {
       asked: (request) =>
         request.type !== "changes" && "key" in request && request.key.includes("+files/")

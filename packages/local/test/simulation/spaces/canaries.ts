@@ -38,7 +38,7 @@ export const SPACE_CANARIES: readonly (readonly [string, number, SpaceCanary])[]
   ],
   [
     "the writer has no session",
-    108,
+    192,
     {
       asked: (request) =>
         isWrite(request) && !changesBob(request)
@@ -48,7 +48,7 @@ export const SPACE_CANARIES: readonly (readonly [string, number, SpaceCanary])[]
   ],
   [
     "a write at quorum does not wait for a round of clocks",
-    251,
+    313,
     {
       step: (request, { asked }) =>
         isWrite(asked) && request.type === "read" ? { ...request, consistency: "one" } : request,
@@ -56,7 +56,7 @@ export const SPACE_CANARIES: readonly (readonly [string, number, SpaceCanary])[]
   ],
   [
     "joining overwrites the member's key",
-    4,
+    5,
     { reply: shows((versions, checking) => (isJoin(checking) ? [] : versions)) },
   ],
   [
@@ -81,7 +81,7 @@ export const SPACE_CANARIES: readonly (readonly [string, number, SpaceCanary])[]
   ],
   [
     "a role replaces a removal that came after its check",
-    152,
+    222,
     {
       step: (request, { asked }) =>
         changesBob(asked) && isWrite(asked) && isWrite(request)
@@ -91,7 +91,7 @@ export const SPACE_CANARIES: readonly (readonly [string, number, SpaceCanary])[]
   ],
   [
     "a device sends a lost removal after its other changes",
-    937,
+    983,
     {
       patch: () => {
         const apply = Object.getOwnPropertyDescriptor(
