@@ -280,7 +280,7 @@ export const APP_CANARIES: readonly (readonly [string, string, Canary, number])[
     199,
   ],
   ["a draft saves the fields that its user has not changed", "lost", savesWholeDraft, 137],
-  ["updates are deleted without their snapshot", "lost text", deletesWithoutSnapshot, 283],
+  ["updates are deleted without their snapshot", "lost text", deletesWithoutSnapshot, 170],
   ["an older app erases a nested field", "lost|half record", erasesUnknown, 18],
   [
     "a renamed field gets a new key",

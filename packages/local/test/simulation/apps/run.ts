@@ -56,6 +56,8 @@ const ROUNDS_MAX = 8;
 
 /** So few runs start with a key at the limit of siblings, because that takes seconds. */
 const CROWDED_EVERY = 199;
+/** Random steps rarely type enough for a snapshot, so some runs start with that. */
+const SNAPSHOT_EVERY = 17;
 
 export interface RunOptions {
   /** Gets a line for each thing that happens. */
@@ -83,6 +85,9 @@ export async function simulateApps(
   try {
     await begin(stage);
     if (seed % CROWDED_EVERY === 0 && !stage.swarm.quota) await ignoreConflicts(stage, users[0]);
+    const typist = users.find(({ isReleased }) => !isReleased);
+    if (seed % SNAPSHOT_EVERY === 0 && stage.swarm.text && typist)
+      await run.typists.typeChapter(typist);
     for (const [step, random] of randoms.entries()) {
       if (without?.has(step)) continue;
       stage.random = random;

@@ -1,7 +1,9 @@
 /**
  * Users type and erase words in one document. At the end, each word that was not erased is there.
  */
+import { UPDATES_MIN } from "../../../src/text/compactor.js";
 import { fail } from "../history.js";
+import { sync } from "./faults.js";
 import { type Mark, marksIn } from "./marks.js";
 import type { Stage } from "./stage.js";
 import { DOCUMENT, type User } from "./user.js";
@@ -15,12 +17,12 @@ export class Typists {
 
   constructor(readonly stage: Stage) {}
 
-  async type(user: User): Promise<void> {
+  async type(user: User, paragraphShare: number = 0.15): Promise<void> {
     const { stage } = this;
     const { random } = stage;
     const { text, provider } = await stage.finish("loaded", user.document());
     const mark = stage.newMark("word");
-    const word = `${random.chance(0.15) ? mark.padEnd(PARAGRAPH_BYTES, ".") : mark} `;
+    const word = `${random.chance(paragraphShare) ? mark.padEnd(PARAGRAPH_BYTES, ".") : mark} `;
     const starts = [...text.toJSON().matchAll(/word#|$/g)].map(({ index }) => index);
     stage.tell(user, "types", mark);
     text.insert(random.pick(starts), word);
@@ -34,6 +36,12 @@ export class Typists {
       await this.type(user);
       await this.stage.world.run(150);
     }
+  }
+
+  /** Types so many paragraphs that a snapshot is due. */
+  async typeChapter(user: User): Promise<void> {
+    for (let count = 0; count < 2 * UPDATES_MIN; count++) await this.type(user, 1);
+    await sync(this.stage, user);
   }
 
   async erase(user: User): Promise<void> {
