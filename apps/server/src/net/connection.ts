@@ -5,7 +5,6 @@
  * disconnected.
  */
 import type { Socket } from "node:net";
-import type { Duplex } from "node:stream";
 import { TLSSocket } from "node:tls";
 import { FrameDecoder } from "@vclock/protocol";
 import { messageOf } from "../errors/errors.js";
@@ -69,8 +68,8 @@ export interface Admission {
 
 export class Connection {
   readonly #socket: Socket;
-  /** The stream that carries the frames: the socket itself, or its tunnel. */
-  readonly #stream: Duplex;
+  /** What carries the frames. */
+  readonly #stream: Socket | Tunnel;
   readonly #writer: GatheringWriter | PacedWriter;
   readonly #heartbeat: Heartbeat | undefined;
   #remote: string | undefined;
@@ -92,7 +91,7 @@ export class Connection {
 
   constructor({ socket, tunnel, stallMs, onFrame, onClosed }: ConnectionOptions) {
     this.#socket = socket;
-    const stream = (this.#stream = tunnel?.stream ?? socket);
+    this.#stream = tunnel ?? socket;
     const onEmpty = (): void => this.#onDrain?.();
     // Node's socket timeout counts a write that makes progress as activity, so it fires only for
     // readers that read nothing. It starts only at the first backlog, because from then on each
@@ -102,7 +101,7 @@ export class Connection {
     };
     this.#writer =
       socket instanceof TLSSocket || tunnel !== undefined
-        ? new PacedWriter(stream, onEmpty, watch)
+        ? new PacedWriter(this.#stream, onEmpty, watch)
         : new GatheringWriter(socket, onEmpty, watch);
     this.#onFrame = onFrame;
     this.#onClosed = onClosed;
@@ -121,18 +120,22 @@ export class Connection {
         isBusy: () => this.#held || this.bufferedBytes > 0,
         dead: () => this.destroy("did not answer a ping"),
       });
-    stream.on("data", (chunk: Uint8Array) => this.#receive(chunk));
-    this.#takeDirectly();
-    stream.on("error", (error: NodeJS.ErrnoException) =>
-      this.destroy(messageOf(error), error.code?.startsWith("WS_ERR_") ? "garbage" : undefined),
-    );
-    stream.on("end", () => this.destroy("closed by the other side"));
+    const data = (chunk: Uint8Array): void => this.#receive(chunk);
+    const error = (cause: NodeJS.ErrnoException): void =>
+      this.destroy(messageOf(cause), cause.code?.startsWith("WS_ERR_") ? "garbage" : undefined);
+    const end = (): void => this.destroy("closed by the other side");
+    if (tunnel === undefined) {
+      socket.on("data", data).on("error", error).on("end", end);
+      this.#takeDirectly();
+    } else {
+      tunnel.listen({ data, error, end });
+    }
     socket.on("close", () => this.destroy("closed"));
   }
 
   /** Bytes that wait for the other side to read them. */
   get bufferedBytes(): number {
-    return this.#stream.writableLength + this.#writer.waitingBytes;
+    return this.#writer.bufferedBytes;
   }
 
   /**
@@ -227,12 +230,12 @@ export class Connection {
     this.#close({ reason, fault });
   }
 
-  /** Bypasses the stream's read queue, which costs as much as decoding a small frame. */
+  /** Bypasses the socket's read queue, which costs as much as decoding a small frame. */
   #takeDirectly(): void {
-    const stream = this.#stream;
-    const queue = stream.push.bind(stream);
-    stream.push = (chunk: unknown, encoding) => {
-      const isNext = chunk instanceof Uint8Array && !this.#held && stream.readableLength === 0;
+    const socket = this.#socket;
+    const queue = socket.push.bind(socket);
+    socket.push = (chunk: unknown, encoding) => {
+      const isNext = chunk instanceof Uint8Array && !this.#held && socket.readableLength === 0;
       if (!isNext) return queue(chunk, encoding);
       this.#receive(chunk);
       return true;

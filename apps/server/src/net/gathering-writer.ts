@@ -24,9 +24,9 @@ export class GatheringWriter {
     socket.on("drain", onEmpty);
   }
 
-  /** Bytes that the socket does not have yet. */
-  get waitingBytes(): number {
-    return this.#waitingBytes;
+  /** Bytes that have not left yet. */
+  get bufferedBytes(): number {
+    return this.#waitingBytes + this.#socket.writableLength;
   }
 
   /** Whether `onEmpty` will be called. */
