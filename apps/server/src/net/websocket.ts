@@ -16,6 +16,7 @@ const OPTIONS = {
   maxBufferedChunks: 1_024,
 };
 
+const SHORT_BYTES_MAX = 4_096;
 /** A paused tunnel reads this much more, so that it notices when the other side closes it. */
 const READ_AHEAD_BYTES = 16_384;
 
@@ -56,8 +57,17 @@ export class Tunnel {
     this.#webSocket.on("message", take).on("error", error).on("close", end);
   }
 
+  /**
+   * A short message counts as written at once, unless the socket is behind. Waiting for it would
+   * take a tenth of the time of an update for many devices.
+   */
   write(bytes: Uint8Array, written: (error?: Error | null) => void): void {
-    this.#webSocket.send(bytes, written);
+    if (bytes.length > SHORT_BYTES_MAX || this.#socket.writableLength > 0) {
+      this.#webSocket.send(bytes, written);
+    } else {
+      this.#webSocket.send(bytes);
+      written();
+    }
   }
 
   pause(): void {

@@ -21,9 +21,16 @@ interface Shared {
   readonly bytes: number;
 }
 
+interface Changed {
+  readonly key: string;
+  readonly isReceipt: boolean;
+  /** Its place among the changed keys, as a part of a reply's name. */
+  readonly place: string;
+}
+
 /** The keys that have changed beyond one clock, and the replies with some of them. */
 interface Beyond {
-  readonly keys: readonly { readonly key: string; readonly isReceipt: boolean }[];
+  readonly keys: readonly Changed[];
   /** By the places of their keys in `keys`. */
   readonly replies: Map<string, Shared>;
 }
@@ -86,7 +93,11 @@ export class SharedReplies {
       if (entries === undefined) return undefined;
       for (const { key } of entries) if (key !== undefined) keys.add(key);
     }
-    const marked = Array.from(keys, (key) => ({ key, isReceipt: isReceiptKey(key) }));
+    const marked = Array.from(keys, (key, at) => ({
+      key,
+      isReceipt: isReceiptKey(key),
+      place: `${at} `,
+    }));
     return { keys: marked, replies: new Map() };
   }
 }
@@ -101,9 +112,9 @@ function isPlain({ device, unmerged, known, wantsDigest, wantsReceipts }: Change
 function placesIn({ keys }: Beyond, prefixes: readonly string[]): string | undefined {
   const ofReceipts = prefixes.at(-1) as string;
   let places = "";
-  for (const [at, { key, isReceipt }] of keys.entries()) {
+  for (const { key, isReceipt, place } of keys) {
     if (isReceipt && key.startsWith(ofReceipts)) return undefined;
-    if (!isReceipt && isWithin(prefixes, key)) places += `${at} `;
+    if (!isReceipt && isWithin(prefixes, key)) places += place;
   }
   return places;
 }
