@@ -72,6 +72,15 @@ it("limits the time and the number of connections without a hello", async () => 
   await waitFor("the silent one to be closed", () => silent.readyState === silent.CLOSED);
 });
 
+it("waits for the hellos of many distant devices that return together", async () => {
+  const url = socketUrl(await alone({ limits: { helloTimeoutMs: 600_000 } }));
+  const first = await RawConnection.overWebSocket(url);
+  for (let group = 0; group < 10; group++)
+    await Promise.all(Array.from({ length: 100 }, () => RawConnection.overWebSocket(url)));
+  const client = await TestClient.over(first);
+  expect(await client.texts("k")).toEqual([]);
+});
+
 it("carries long frames in short messages, and closes on a long message", async () => {
   const server = await alone();
   const client = await TestClient.over(await RawConnection.overWebSocket(socketUrl(server)));

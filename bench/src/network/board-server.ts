@@ -51,7 +51,9 @@ export class BoardServer {
 
   /** Makes a space with these cards, for two new users. */
   async addBoard(cards: readonly Card[] = []): Promise<Board> {
-    const [owner, member, bot] = [randomUUID(), randomUUID(), randomUUID()];
+    const owner = randomUUID();
+    const member = randomUUID();
+    const bot = randomUUID();
     const space = `spaces/{app:${owner}/${randomBytes(10).toString("hex")}}/`;
     const signIn = (issuer: string, subject: string) =>
       connect({

@@ -11,7 +11,7 @@ export { inexactNumber, replaceNumbers } from "./values/json-text.js";
 export * from "./values/marked-values.js";
 export * from "./devices/receipts.js";
 export { CLIENT_REQUESTS } from "./schema/requests.js";
-export { withDetail } from "./legacy/details.js";
+export { refusesReserved, withDetail } from "./legacy/details.js";
 export {
   checkPacked,
   fits64Bits,
@@ -24,6 +24,7 @@ export * from "./legacy/older-readers.js";
 export * from "./messages/capabilities.js";
 export * from "./connection/websocket.js";
 export * from "./connection/jwt.js";
+export { hasPrefix, isWithin, sharedLength } from "./base/key-prefix.js";
 export { hasPart, tagOf } from "./base/part-of.js";
 export {
   DEVICE_PREFIXES_MAX,

@@ -138,7 +138,7 @@ export class Session {
     if (user === UNRESTRICTED || caller === undefined) return 0;
     const waitMs = access.limits.waitMs(user);
     const isTooLate = waitMs > 0 && "timeoutMs" in request && waitMs >= request.timeoutMs;
-    if (isTooLate || waitMs > DELAY_MS_MAX) return this.#overload(request);
+    if (isTooLate || waitMs > DELAY_MS_MAX) return this.overload(request);
     access.limits.requested(user, costOf(request));
     const denial = this.denial(request);
     // Clients use status requests as pings. A denial serves that purpose too, so it is not logged.
@@ -152,26 +152,16 @@ export class Session {
    * Counts a further reply of a stream as a request. The stream ends if the permissions change, so
    * they need no new check.
    *
-   * @returns how many milliseconds it has to wait, or the reply if that is too long
+   * @returns how many milliseconds it has to wait. If that is too long, nothing is counted
    */
-  admitNext(request: ChangesRequest): number | ErrorReply {
+  admitNext(waitMsMax: number = DELAY_MS_MAX): number | undefined {
     const user = this.#user;
     const { limits } = this.#access;
     if (user === UNRESTRICTED || this.#caller === undefined) return 0;
     const waitMs = limits.waitMs(user);
-    if (waitMs > DELAY_MS_MAX) return this.#overload(request);
+    if (waitMs > waitMsMax) return undefined;
     limits.requested(user);
     return waitMs;
-  }
-
-  /** The same, but counts nothing and returns `false` if the reply would have to wait. */
-  admitNow(): boolean {
-    const user = this.#user;
-    const { limits } = this.#access;
-    if (user === UNRESTRICTED || this.#caller === undefined) return true;
-    if (limits.waitMs(user) > 0) return false;
-    limits.requested(user);
-    return true;
   }
 
   /**
@@ -184,12 +174,19 @@ export class Session {
     const caller = this.#caller;
     const access = this.#access;
     if (user === UNRESTRICTED || caller === undefined) return undefined;
-    if (access.limits.waitMs(user) > DELAY_MS_MAX) return this.#overload(piece);
+    if (access.limits.waitMs(user) > DELAY_MS_MAX) return this.overload(piece);
     access.limits.requested(user);
     if (this.isGone) return this.#gone(piece);
     if (isAllowed(user, "write")) return undefined;
     access.note({ user, caller }, { name: "update", need: "write" }, false);
     return this.#deny(piece, noPermission(user, "write"));
+  }
+
+  /** The reply to a request above the user's rate. */
+  overload({ id }: Answerable): ErrorReply {
+    const { name, requestsPerSecond } = this.#user;
+    const message = `${name} has reached its limit of ${requestsPerSecond} requests per second`;
+    return failure(this.#server, { id, code: "overloaded", message });
   }
 
   /** The reply to a request that the user may not make now. */
@@ -299,12 +296,6 @@ export class Session {
     return this.#writer.own;
   };
 
-  #overload({ id }: Answerable): ErrorReply {
-    const { name, requestsPerSecond } = this.#user;
-    const message = `${name} has reached its limit of ${requestsPerSecond} requests per second`;
-    return failure(this.#server, { id, code: "overloaded", message });
-  }
-
   #gone({ id }: Answerable): ErrorReply {
     const gone = failure(this.#server, { id, code: "stopped", message: USER_GONE });
     if (this.ban !== undefined) return { ...gone, message: this.ban, detail: "banned" };
@@ -317,8 +308,8 @@ export class Session {
   }
 }
 
-/** Each key of a read counts as a request, because each can have a long value. */
+/** Each key whose versions a reply shows counts as a request, because each can be long. */
 function costOf(request: ClientRequest): number {
   const keys = 1 + ("others" in request ? (request.others?.length ?? 0) : 0);
-  return isWrite(request) ? costOfWrite(keys, KEYS_PER_REQUEST) : keys;
+  return isWrite(request) && !request.returnVersions ? costOfWrite(keys, KEYS_PER_REQUEST) : keys;
 }

@@ -1,4 +1,5 @@
 /** What a user may do. */
+import { isWithin } from "@vclock/protocol/internal";
 
 /** Permissions for keys, each with a list of prefixes. The empty prefix means all keys. */
 export const KEY_PERMISSIONS = ["read", "write", "list", "watch"] as const;
@@ -63,9 +64,7 @@ export const UNRESTRICTED: User = {
  * may(ci, "list", "flags/dark") //=> false
  */
 export function may(user: User, permission: KeyPermission, key: string): boolean {
-  const isIn = (prefix: string) => key.startsWith(prefix);
-  if (user[permission].some(isIn)) return true;
-  return permission === "read" && user.write.some(isIn);
+  return isWithin(user[permission], key) || (permission === "read" && isWithin(user.write, key));
 }
 
 /**

@@ -34,7 +34,7 @@ import type { Log } from "../log/log.js";
 import type { Metrics } from "../telemetry/metrics/metrics.js";
 import type { TraceAnswers } from "../telemetry/trace/answers.js";
 import { BriefMap } from "./brief-map.js";
-import { type Client, KINDS, type Transport, type Waiting } from "./client.js";
+import { type Client, KINDS, type Transport } from "./client.js";
 import { appliedIfLost, failure, tooLarge } from "../errors/failure.js";
 import { loggingMembership } from "./membership-log.js";
 import { MemoryBudget, SMALL_BYTES } from "./memory-budget.js";
@@ -42,6 +42,7 @@ import { Pool, WatchPool } from "./pool.js";
 import { bytesOfReply, expectedBytes } from "./reply-bytes.js";
 import { SpaceChecks } from "./space-checks.js";
 import { Stream } from "./stream.js";
+import { capped, endWait, leftMs, timeLeft, type Waiting } from "./waiting.js";
 
 /**
  * The minimum timeout of a step in a space: the role is checked again even after a watch has used
@@ -304,8 +305,9 @@ export class Admission {
     const ask = (request: ChangesRequest, nowMs: number, pauseMs: number): void => {
       waiting.request = request;
       waiting.since = nowMs;
-      const delayMs = session.admitNext(request);
-      if (typeof delayMs === "object") return this.reply({ client: handle, reply: delayMs });
+      const delayMs = session.admitNext();
+      if (delayMs === undefined)
+        return this.reply({ client: handle, reply: session.overload(request) });
       endWait(waiting);
       if (delayMs + pauseMs === 0) this.#start(client, waiting, request);
       else this.#delay(client, waiting, Math.max(delayMs, pauseMs));
@@ -545,27 +547,4 @@ function newPools(requestsMax: number, watchesMax: number): Pools {
 
 function outcomeOf(sent: ClientReply): string {
   return sent.type === "errorReply" ? (sent.reason ?? sent.code) : "ok";
-}
-
-function endWait(waiting: Waiting): void {
-  waiting.giveUp?.();
-  waiting.giveUp = undefined;
-}
-
-/** Caps the timeout and the wait of a request at the server's maximum. */
-function capped(request: ClientRequest, msMax: number): ClientRequest {
-  const timed =
-    "timeoutMs" in request && request.timeoutMs > msMax
-      ? { ...request, timeoutMs: msMax }
-      : request;
-  return "waitMs" in timed && timed.waitMs > msMax ? { ...timed, waitMs: msMax } : timed;
-}
-
-/** The remaining timeout of a request, counted from its arrival. */
-function leftMs({ request, since }: Waiting): number {
-  return "timeoutMs" in request ? request.timeoutMs - (performance.now() - since) : 0;
-}
-
-function timeLeft(waiting: Waiting): ClientRequest {
-  return withTimeLeft(waiting.request, leftMs(waiting));
 }

@@ -1,11 +1,10 @@
-/** A client as the admission sees it, whatever its transport, and its requests that wait. */
-import type { VersionVector } from "@vclock/clock";
+/** A client as the admission sees it, whatever its transport. */
 import type { ClientReply, ClientRequest } from "@vclock/protocol";
 import type { ClientHandle, Input } from "@vclock/replica";
 import type { Session } from "../access/session.js";
 import type { BriefMap } from "./brief-map.js";
-import type { Pool } from "./pool.js";
-import type { Outlet, Stream } from "./stream.js";
+import type { Outlet } from "./stream.js";
+import type { Waiting } from "./waiting.js";
 
 /** How the requests of each kind of client differ. */
 export const KINDS = {
@@ -49,25 +48,4 @@ export interface Client {
   dismissed: string | undefined;
   /** Stops waiting for its token to expire. */
   readonly cancelExpiry: (() => void) | undefined;
-}
-
-/** A request that waits for its reply. */
-export interface Waiting {
-  /** As the client sent it, with its timeout capped. In a stream, that for the next reply. */
-  request: ClientRequest;
-  readonly at: VersionVector | undefined;
-  since: number;
-  stream: Stream | undefined;
-  /** Where it is counted. */
-  readonly pool: Pool | undefined;
-  readonly requestBytes: number;
-  /** The memory that is reserved for its reply. */
-  replyBytes: number;
-  /** Under this handle, the replica gets the steps of a request that needs a role in a space. */
-  check: ClientHandle | undefined;
-  /**
-   * Cancels the wait. Set only while the request waits outside the replica: for the rate limit,
-   * memory, credit or trace events.
-   */
-  giveUp: (() => void) | undefined;
 }

@@ -95,10 +95,10 @@ export class Stream {
    */
   sent(reply: ClientReply, nowMs: number, isStanding: boolean): boolean {
     if (this.#state === "ended") return false;
-    const { session, outlet, pause, forget } = this.#parts;
+    const { outlet, pause, forget } = this.#parts;
     if (reply.type !== "changesReply") forget();
     else if (!this.#position.sent(reply, outlet.sentBytes(), nowMs) || this.#isLast) this.end();
-    else if (isStanding && this.#hasRoom() && this.#dueMs() <= nowMs && session.admitNow()) {
+    else if (isStanding && this.#admitsAtOnce(nowMs)) {
       this.#askedAtMs = nowMs;
       return true;
     } else {
@@ -128,6 +128,11 @@ export class Stream {
 
   #hasRoom(): boolean {
     return this.#position.hasCredit && !this.#parts.outlet.isBacklogged();
+  }
+
+  /** Whether the next reply need not wait. If so, it counts against the user's rate. */
+  #admitsAtOnce(nowMs: number): boolean {
+    return this.#hasRoom() && this.#dueMs() <= nowMs && this.#parts.session.admitNext(0) === 0;
   }
 
   /** When the next request may be made. */

@@ -11,6 +11,8 @@ export interface Limits {
   readonly clientsMax: number;
   /**
    * Accepted connections that have not sent their hello. Beyond this number, the oldest is closed.
+   * After a restart, a server accepts thousands of devices per second, and each needs a round trip
+   * for its hello.
    */
   readonly strangersMax: number;
   /** How long a connection may take to send its hello. */
@@ -65,7 +67,7 @@ export const REQUEST_MS_MAX = 300_000;
 /** For a few thousand clients and a handful of peers. */
 export const DEFAULT_LIMITS: Limits = {
   clientsMax: 8_192,
-  strangersMax: 512,
+  strangersMax: 2_048,
   helloTimeoutMs: 5_000,
   connectTimeoutMs: 2_000,
   requestsPerClientMax: 128,

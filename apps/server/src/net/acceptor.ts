@@ -56,10 +56,11 @@ interface Unidentified {
  */
 const TLS_HANDSHAKE = 0x16;
 /**
- * How many connections wait in the kernel. Others must try again after ever longer pauses. A much
- * longer queue would take more time than a device allows for connecting.
+ * How many connections wait in the kernel. Others try again after pauses of up to four seconds, and
+ * a shorter queue would run empty meanwhile. A longer one would take more time than a device allows
+ * for connecting.
  */
-const BACKLOG = 2_048;
+const BACKLOG = 4_096;
 /** How long sending a rejection may take. */
 const REJECTION_PATIENCE_MS = 1_000;
 /**

@@ -6,11 +6,11 @@
  */
 import { CausalContext, VersionVector } from "@vclock/clock";
 import type { DeleteRequest, KeyChange, UpdateRequest } from "@vclock/protocol";
-import { spaceKeyOf } from "@vclock/protocol/internal";
+import { isWithin, spaceKeyOf } from "@vclock/protocol/internal";
 import { assert } from "./assert.js";
 import type { Request } from "./machine/connector.js";
 import { isHeld } from "./membership/holds.js";
-import { hasKey, type Meta, sessionOf } from "./meta.js";
+import { type Meta, sessionOf } from "./meta.js";
 import { isRemoval } from "./outbox/removals.js";
 import type { State } from "./state.js";
 import { afterForks, dotsOf } from "./view.js";
@@ -33,7 +33,7 @@ export class HousekeepingJob {
   /** @param changes with contexts from reads of the copy */
   next(state: State, changes: readonly KeyChange[]): NextRequest {
     const { meta } = state;
-    const isComplete = changes.every(({ key }) => hasKey(meta.copied, key));
+    const isComplete = changes.every(({ key }) => isWithin(meta.copied, key));
     // The job was planned on data that the servers, or the copy, may have lost since.
     if (!isComplete || this.#hasGoneBack(meta)) return { type: "drop" };
     const keys = changes.map(({ key }) => key);

@@ -1,4 +1,5 @@
 /** The order of keys, and lists of pairs in that order. */
+import { sharedLength } from "@vclock/protocol/internal";
 
 export type Pair<Value> = readonly [key: string, value: Value];
 
@@ -19,16 +20,6 @@ export function compareKeys(a: string, b: string): number {
   if (!HIGH.test(a)) return a < b ? -1 : Number(a !== b);
   const at = sharedLength(a, b);
   return (a.codePointAt(at) ?? -1) - (b.codePointAt(at) ?? -1);
-}
-
-/**
- * The length of the longest common prefix that does not split a surrogate pair.
- * @param guess if they share this much, it saves comparing that part unit by unit
- */
-export function sharedLength(a: string, b: string, guess: number = 0): number {
-  let at = guess <= a.length && a.slice(0, guess) === b.slice(0, guess) ? guess : 0;
-  while (at < a.length && a.charCodeAt(at) === b.charCodeAt(at)) at++;
-  return (a.codePointAt(at - 1) ?? 0) > 0xffff ? at - 1 : at;
 }
 
 export function byKey(a: Pair<unknown>, b: Pair<unknown>): number {

@@ -265,10 +265,6 @@ export function sessionOf({ clock, confirmed }: Meta): VersionVector {
   return clock.merge(confirmed);
 }
 
-export function hasKey(prefixes: readonly string[], key: string): boolean {
-  return prefixes.some((prefix) => key.startsWith(prefix));
-}
-
 /** The prefixes of all tabs. */
 export function wantedOf({ opened, followed }: Meta): string[] {
   return union(

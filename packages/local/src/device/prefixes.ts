@@ -1,8 +1,8 @@
 /** Which prefixes a device copies, and the state of each. @see SPEC.md D-9 */
-import { DEVICE_PREFIXES_MAX, isMembership, MEMBERS } from "@vclock/protocol/internal";
+import { DEVICE_PREFIXES_MAX, isMembership, isWithin, MEMBERS } from "@vclock/protocol/internal";
 import { barUploads } from "./files/jobs.js";
 import { holdOn, holdsOf } from "./membership/holds.js";
-import { hasKey, type Meta, type Refused, wantedOf, union } from "./meta.js";
+import { type Meta, type Refused, wantedOf, union } from "./meta.js";
 import { rejectUnsent, settle } from "./outbox/outcome.js";
 import type { Draft, Failure } from "./state.js";
 
@@ -118,7 +118,7 @@ export function revoke(draft: Draft, prefix: string, error: Failure, wallMs: num
   const denied = { prefix, state: "denied", atMs: wallMs } as const;
   refuse(draft, denied);
   const allowed = readableOf(draft.meta);
-  const isRevoked = (key: string): boolean => key.startsWith(prefix) && !hasKey(allowed, key);
+  const isRevoked = (key: string): boolean => key.startsWith(prefix) && !isWithin(allowed, key);
   if (!(removeData(draft, isRevoked) || wasCopied)) return;
   refuse(draft, { ...denied, isRevoked: true });
   rejectUnsent(draft, isRevoked, error);
@@ -144,7 +144,7 @@ function want(draft: Draft, fields: Partial<Pick<Meta, "followed" | "opened" | "
     copied: draft.meta.copied.filter((prefix) => wanted.includes(prefix)),
     refused: draft.meta.refused.filter(({ prefix }) => wanted.includes(prefix)),
   });
-  const isDropped = (key: string): boolean => hasKey(dropped, key) && !hasKey(wanted, key);
+  const isDropped = (key: string): boolean => isWithin(dropped, key) && !isWithin(wanted, key);
   rejectHeld(draft, isDropped);
   removeData(draft, isDropped);
   settle(draft);

@@ -1,7 +1,8 @@
 /** What reads show: the cut, with the outbox on top. @see SPEC.md D-6 */
 import { CausalContext, type Dot, dotsEqual, VersionVector } from "@vclock/clock";
 import { packValue, unpackValue, type Value, ValueTag } from "@vclock/protocol";
-import { hasKey, localDot, type Meta } from "./meta.js";
+import { isWithin } from "@vclock/protocol/internal";
+import { localDot, type Meta } from "./meta.js";
 import { isSameBytes } from "./same-bytes.js";
 import type { Change, StoredVersion, Row } from "./state.js";
 
@@ -65,7 +66,7 @@ export function contextOf(meta: Meta, key: string, row: Row, nowMs: number): Cau
     : row.versions.filter((version) => !hasExpired(version, nowMs));
   // A version that the device hides as expired may be live after a clock jump, so the context must
   // not cover it.
-  const isWhole = hasKey(meta.copied, key) && shown.length === row.versions.length;
+  const isWhole = isWithin(meta.copied, key) && shown.length === row.versions.length;
   const cut = isWhole ? cutOf(meta) : VersionVector.empty.with(meta.node, meta.serial);
   // The workers of a site can show a key newer than the clock that all of them have.
   const isInCut = shown.every(({ dot, parts }) => !parts && cut.covers(dot));

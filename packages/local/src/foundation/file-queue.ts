@@ -1,5 +1,6 @@
 /** Offers the steps of `device/files` to the layer of files. */
 import type { VersionVector } from "@vclock/clock";
+import { isWithin } from "@vclock/protocol/internal";
 import { failureOf } from "../device/failure.js";
 import {
   affectsCache,
@@ -18,7 +19,7 @@ import {
   retry,
 } from "../device/files/jobs.js";
 import { checksOf } from "../device/files/tasks.js";
-import { hasKey, type Meta, sessionOf, wantedOf } from "../device/meta.js";
+import { type Meta, sessionOf, wantedOf } from "../device/meta.js";
 import { movedKey } from "../device/outbox/move.js";
 import { subjectOf } from "../device/owner.js";
 import { Draft } from "../device/state.js";
@@ -83,7 +84,7 @@ export class DeviceFileQueue implements FileQueue {
   }
 
   isFollowed(key: string): boolean {
-    return hasKey(wantedOf(this.#engine.state.meta), key);
+    return isWithin(wantedOf(this.#engine.state.meta), key);
   }
 
   mayKeep(key: string): boolean {

@@ -1,10 +1,11 @@
 /** Checks and encodes the writes of a transaction, and puts them into the outbox in its turn. */
 import type { CausalContext } from "@vclock/clock";
+import { isWithin } from "@vclock/protocol/internal";
 import { InvalidKeyError, NotAllowedError, remove, StoreFullError } from "@vclock/sdk";
 import { checkContext, checkKey, checkTtl, type Values } from "@vclock/sdk/internal";
 import type { LocalWriteOptions, LocalWritten } from "../api.js";
 import { failureOf } from "../device/failure.js";
-import { hasKey, type Meta } from "../device/meta.js";
+import type { Meta } from "../device/meta.js";
 import { type Asked, type Call, Calls } from "../device/outbox/calls.js";
 import { checkEdits } from "../device/outbox/check.js";
 import { Tracker } from "../device/outbox/tracking.js";
@@ -141,7 +142,7 @@ export class Writer {
 
 /** @throws {InvalidKeyError} */
 export function checkWithin(prefixes: readonly string[], key: string): void {
-  if (hasKey(prefixes, key)) return;
+  if (isWithin(prefixes, key)) return;
   throw new InvalidKeyError(`${JSON.stringify(key)} is outside the prefixes of this copy`, {
     hint: `They are ${JSON.stringify(prefixes)}.`,
   });

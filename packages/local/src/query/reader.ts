@@ -1,10 +1,11 @@
 /** Turns the state into the SDK's results, for reads, listings and subscriptions. */
 import { CausalContext } from "@vclock/clock";
 import { TIMEOUT_MS_MAX, ValueTag, type Version as WireVersion } from "@vclock/protocol";
+import { isWithin } from "@vclock/protocol/internal";
 import { decodeVersion, type Entry, type ReadResult, type Version } from "@vclock/sdk";
 import { isEqual, unref, type Values } from "@vclock/sdk/internal";
 import { merged, type Pair, type Range, within } from "../device/key-order.js";
-import { hasKey, type Meta, timeOf } from "../device/meta.js";
+import { type Meta, timeOf } from "../device/meta.js";
 import { type StoredVersion, NO_ROW, type Row, type Source } from "../device/state.js";
 import { contextOf, isSameValue, versionsOf } from "../device/view.js";
 import { pacer } from "./pacer.js";
@@ -58,24 +59,24 @@ export class Reader {
     this.#prefixes = prefixes;
     this.#offsetMs = offsetMs;
     const isAffected = ([key, { versions, changes }]: Pair<Row>): boolean =>
-      hasKey(prefixes, key) !== hasKey(before, key) ||
+      isWithin(prefixes, key) !== isWithin(before, key) ||
       (hasJumped && [...versions, ...changes].some(({ expiresAtMs }) => expiresAtMs));
     const isOnce = (each: string): boolean => prefixes.includes(each) !== before.includes(each);
     const others = prefixes.join() === before.join() ? [] : [...prefixes, ...before].filter(isOnce);
     let rows = stored;
     for (const prefix of hasJumped ? [""] : others)
       rows = [...merged([...state.rows.range({ prefix })].filter(isAffected), rows)];
-    const isShown = ([key]: Pair<Row>): boolean => hasKey(prefixes, key) || hasKey(before, key);
+    const isShown = ([key]: Pair<Row>): boolean => isWithin(prefixes, key) || isWithin(before, key);
     for (const [watcher, prefix] of this.#watchers) {
       let own = within(rows, { prefix });
-      if (own.length > 0 && !hasKey(prefixes, prefix))
+      if (own.length > 0 && !isWithin(prefixes, prefix))
         own = own.filter(isShown).map((pair) => this.#visible(pair));
       if (own.length > 0) watcher(own);
     }
   }
 
   #visible(pair: Pair<Row>): Pair<Row> {
-    return hasKey(this.#prefixes, pair[0]) ? pair : [pair[0], NO_ROW];
+    return isWithin(this.#prefixes, pair[0]) ? pair : [pair[0], NO_ROW];
   }
 
   #now(keepsEqual = false): Moment {
@@ -134,11 +135,11 @@ export class Reader {
   list<T>(range: Range, limit: number = Infinity, keepsEqual = false): AsyncIterable<Entry<T>[]> {
     const moment = this.#now(keepsEqual);
     const prefixes = this.#prefixes;
-    const isShown = hasKey(prefixes, range.prefix);
+    const isShown = isWithin(prefixes, range.prefix);
     function* present(rows: Iterable<Pair<Row>>): Generator<Pair<Row>> {
       for (const pair of rows) {
         const [key, row] = pair;
-        if (!isShown && !hasKey(prefixes, key)) continue;
+        if (!isShown && !isWithin(prefixes, key)) continue;
         if (versionsOf(moment.meta, row, moment.nowMs).length === 0) continue;
         yield pair;
         if (--limit === 0) return;

@@ -10,9 +10,9 @@
  */
 import { CausalContext, dotsEqual, type NodeId } from "@vclock/clock";
 import { packValue } from "@vclock/protocol";
-import { unpackViews } from "@vclock/protocol/internal";
+import { sharedLength, unpackViews } from "@vclock/protocol/internal";
 import { join, omitUndefined } from "@vclock/sdk/internal";
-import { type Pair, sharedLength } from "../device/key-order.js";
+import type { Pair } from "../device/key-order.js";
 import { asMade, spelledOut } from "../device/outbox/batch.js";
 import type { Page } from "../device/paged-map.js";
 import { type StoredVersion, isEdited, NO_ROW, type Row } from "../device/state.js";
@@ -23,13 +23,12 @@ export function packRows(rows: readonly Pair<Row>[]): Uint8Array {
   const values: Uint8Array[] = [];
   const others: unknown[] = [];
   let lastKey = "";
-  let shared = 0;
   let node = "";
   let counter = 0;
   let atMs = 0;
   let lastUser: string | undefined;
   for (const [key, row] of rows) {
-    shared = sharedLength(lastKey, key, shared);
+    const shared = sharedLength(lastKey, key);
     items.push(shared, key.slice(shared));
     lastKey = key;
     if (!isPlain(row)) {

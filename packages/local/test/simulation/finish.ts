@@ -1,7 +1,7 @@
 /** The second half of a run: the faults end, and the devices must make progress (SPEC.md P-14). */
 import { packValue, ValueTag, type Version } from "@vclock/protocol";
+import { isWithin } from "@vclock/protocol/internal";
 import { VclockError } from "@vclock/sdk";
-import { hasKey } from "../../src/device/meta.js";
 import type { Device } from "./device.js";
 import { type Edge, tokenOf } from "./edge.js";
 import { COUNTERS, fail, KEYS, TTL_MS, type View } from "./history.js";
@@ -128,7 +128,7 @@ function checkEqual(edge: Edge, tab: Tab, ofServers: View): void {
   );
   tab.look(true);
   const list = ({ shown, total }: View, prefixes: readonly string[]): string => {
-    const own = shown.filter(({ made }) => made.ttl !== "short" && hasKey(prefixes, made.key));
+    const own = shown.filter(({ made }) => made.ttl !== "short" && isWithin(prefixes, made.key));
     return [...own.map(({ made }) => made.name).sort(), total].join(", ");
   };
   const [has, must] = [list(tab.view, engine.prefixes), list(ofServers, allowed)];

@@ -1,10 +1,11 @@
 /** One tab of a device: the real engine and state machine, with a user who edits and looks. */
 import { CausalContext } from "@vclock/clock";
 import { VALUE_BYTES_MAX } from "@vclock/protocol";
+import { isWithin } from "@vclock/protocol/internal";
 import { StoreFullError } from "@vclock/sdk";
 import { Violation } from "@vclock/simulation";
 import { resend } from "../../src/device/cut/lost.js";
-import { hasKey, type Meta, timeOf } from "../../src/device/meta.js";
+import { type Meta, timeOf } from "../../src/device/meta.js";
 import { type Asked, Calls } from "../../src/device/outbox/calls.js";
 import { checkEdits } from "../../src/device/outbox/check.js";
 import { lease, unfollow } from "../../src/device/prefixes.js";
@@ -262,7 +263,7 @@ export class Tab {
     }
     this.#resets = meta.resets;
     const view = this.#viewOf(
-      Array.from(rows, ([key]) => key).filter((key) => hasKey(engine.prefixes, key)),
+      Array.from(rows, ([key]) => key).filter((key) => isWithin(engine.prefixes, key)),
     );
     for (const { made } of view.shown) device.known.add(made);
     const isExcused = (made: Made): boolean => {
@@ -270,14 +271,14 @@ export class Tab {
         return true;
       const isRevoked =
         device.wasDenied && made.key.startsWith("b/") && !meta.copied.includes("b/");
-      const isDropped = !hasKey(engine.prefixes, made.key) || isRevoked;
+      const isDropped = !isWithin(engine.prefixes, made.key) || isRevoked;
       return isDropped || (made.ttl !== undefined && device.aheadMs !== 0) || this.#isUnsure(made);
     };
     history.checkStep(device.user, this.view, view, this.#gone, isExcused);
     history.checkOrder(
       device.user,
       view,
-      (key) => hasKey(meta.copied, key) && hasKey(engine.prefixes, key),
+      (key) => isWithin(meta.copied, key) && isWithin(engine.prefixes, key),
     );
     this.#outcomes.check(history, this.#state);
     this.view = view;
@@ -362,7 +363,7 @@ export class Tab {
   }
 
   #keys(): string[] {
-    return KEYS.filter((key) => hasKey(this.engine.prefixes, key));
+    return KEYS.filter((key) => isWithin(this.engine.prefixes, key));
   }
 
   #viewOf(keys: readonly string[]): View {

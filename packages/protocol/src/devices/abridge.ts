@@ -5,6 +5,7 @@
  * @see SPEC.md R-21
  */
 import type { Dot, VersionVector } from "@vclock/clock";
+import { sharedLength } from "../base/key-prefix.js";
 import { REPLY_FRAME_BYTES_MAX } from "../base/limits.js";
 import { spaceKeyOf } from "../base/space-key.js";
 import type { ChangesReply, ChangesRequest, Slice } from "../messages/client-messages.js";
@@ -14,7 +15,6 @@ import { packed } from "../schema/packed.js";
 import { record } from "../schema/record.js";
 import { RESERVED_MARK, RESERVED_TAG, startsWith } from "../values/marked-values.js";
 import type { Value, Version } from "../messages/value.js";
-import { sharedLength } from "./columns.js";
 import { Fingerprint } from "./fingerprint.js";
 import { type Stamped, VersionHasher } from "./version-hasher.js";
 

@@ -19,6 +19,14 @@ const INCREMENT = /* @__PURE__ */ RESERVED_MARK.concat(4);
 /** How servers of all releases refuse a reserved value. Devices match this sentence. */
 export const RESERVED_MESSAGE = "values of this form are reserved for servers";
 
+const fields = /* @__PURE__ */ (() =>
+  packed(
+    record<{ amount: number; id: string }>("increment", {
+      amount: integer(Number.MIN_SAFE_INTEGER),
+      id: text(8, ADDITION_ID_BYTES_MAX),
+    }),
+  ))();
+
 export function incrementValue(amount: number, id: string): Value {
   return { tag: RESERVED_TAG, bytes: Uint8Array.of(...INCREMENT, ...pack([amount, id])) };
 }
@@ -26,12 +34,8 @@ export function incrementValue(amount: number, id: string): Value {
 /** The increment of {@link incrementValue}; `undefined` for any other value. */
 export function incrementIn(value: Value | undefined): Addition | undefined {
   if (value === undefined || !startsWith(value, INCREMENT)) return undefined;
-  const fields = record<{ amount: number; id: string }>("increment", {
-    amount: integer(Number.MIN_SAFE_INTEGER),
-    id: text(8, ADDITION_ID_BYTES_MAX),
-  });
   try {
-    return { ...packed(fields).decode(value.bytes.subarray(INCREMENT.length)), settled: undefined };
+    return { ...fields.decode(value.bytes.subarray(INCREMENT.length)), settled: undefined };
   } catch (error) {
     if (error instanceof Mismatch) return undefined;
     throw error;

@@ -6,6 +6,7 @@
  * @see SPEC.md R-21
  */
 import type { NodeId } from "@vclock/clock";
+import { sharedLength, unsplit } from "../base/key-prefix.js";
 import { KEY_BYTES_MAX } from "../base/limits.js";
 import type { ChangedKey, ChangesReply } from "../messages/client-messages.js";
 import type { Version } from "../messages/value.js";
@@ -71,20 +72,6 @@ export const columns: Kind<Columns> = record<Columns>("columns", {
   values: binary,
   merged: list(pair(key, list(dot))),
 });
-
-/** The length of the start that two keys have in common. It never ends within a character. */
-export function sharedLength(a: string, b: string): number {
-  const lengthMax = Math.min(a.length, b.length);
-  let length = 0;
-  while (length < lengthMax && a.charCodeAt(length) === b.charCodeAt(length)) length++;
-  return unsplit(a, length);
-}
-
-/** The length, or one less if it would split a surrogate pair. */
-function unsplit(whole: string, length: number): number {
-  const last = whole.charCodeAt(length - 1);
-  return last >= 0xd800 && last < 0xdc00 ? length - 1 : length;
-}
 
 export function toColumns({ changes, merged }: Section): Columns {
   const keys = changes.map((change) => change.key);

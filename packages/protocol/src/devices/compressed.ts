@@ -6,6 +6,7 @@
  * @see SPEC.md R-21
  */
 import { ShapeError } from "../base/errors.js";
+import { hasPrefix } from "../base/key-prefix.js";
 import {
   COMPRESSED_KEYS_MAX,
   INFLATED_BYTES_MAX,
@@ -61,8 +62,8 @@ export function sectionsOf(reply: ChangesReply, prefixes: readonly string[]): Se
   const longestFirst = [...prefixes].sort((a, b) => b.length - a.length);
   let space: string | undefined;
   const sectionOf = (key: string) => {
-    if (space === undefined || !key.startsWith(space)) space = spaceKeyOf(key)?.space;
-    const scope = space ?? longestFirst.find((prefix) => key.startsWith(prefix));
+    if (space === undefined || !hasPrefix(key, space)) space = spaceKeyOf(key)?.space;
+    const scope = space ?? longestFirst.find((prefix) => hasPrefix(key, prefix));
     const section = sections.get(scope) ?? { changes: [], merged: [] };
     if (section.changes.length === 0) sections.set(scope, section);
     return section;

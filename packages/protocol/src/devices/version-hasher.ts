@@ -5,8 +5,8 @@
  *
  * @see SPEC.md R-21
  */
+import { hasPrefix, sharedLength } from "../base/key-prefix.js";
 import type { Version } from "../messages/value.js";
-import { sharedLength } from "./columns.js";
 import { Fingerprint } from "./fingerprint.js";
 
 export type Stamped = Pick<Version, "dot" | "value"> & {
@@ -23,7 +23,7 @@ export class VersionHasher {
   #time: { readonly atMs?: number | undefined; readonly json: string } = { json: ",null," };
 
   hash(key: string, { dot, value, writtenAtMs }: Stamped): number {
-    if (this.#start === undefined || key.slice(0, this.#start.text.length) !== this.#start.text) {
+    if (this.#start === undefined || !hasPrefix(key, this.#start.text)) {
       const shared = key.slice(0, sharedLength(key, this.#start?.text ?? key));
       const text = PLAIN.test(shared) ? shared : "";
       this.#start = { text, fingerprint: new Fingerprint().addText(`["${text}`) };

@@ -4,6 +4,7 @@
  *
  * Older clients match the same sentences, so servers must keep them.
  */
+import { RESERVED_MESSAGE } from "../devices/batches.js";
 import type { ErrorReply } from "../messages/client-messages.js";
 import type { DetailCode } from "../messages/detail.js";
 import type { Refusal } from "../messages/hello.js";
@@ -34,6 +35,12 @@ const OF_OLDER_RELEASES: Sentences = {
   "no-certificate": /^\S+ has not shown a certificate/,
   "name-taken": /^\S+ is already running as/,
 };
+
+/** Whether a server has refused a value of the reserved form, as older ones do with a batch. */
+export function refusesReserved({ message }: Pick<Reported, "message">): boolean {
+  // oxlint-disable-next-line vclock/no-error-text -- older servers send nothing else
+  return message.includes(RESERVED_MESSAGE);
+}
 
 /** Adds the `detail` that a server of this release would have sent, unless the error has one. */
 export function withDetail<E extends Reported>(error: E): E {

@@ -13,6 +13,7 @@
  * @see SPEC.md C-1
  */
 import type { Dot } from "@vclock/clock";
+import { hasPrefix } from "../base/key-prefix.js";
 
 export type Fields = Readonly<Record<string, unknown>>;
 
@@ -100,7 +101,7 @@ export function isReserved(name: string): boolean {
 
 /** `undefined` for a key that is not part of a record. */
 export function recordIdOf(prefix: string, key: string): string | undefined {
-  if (!key.startsWith(prefix)) return undefined;
+  if (!hasPrefix(key, prefix)) return undefined;
   return /^\{([^}]+)\}(?:\/|$)/.exec(key.slice(prefix.length))?.[1];
 }
 

@@ -14,6 +14,7 @@ import {
   bytesSent,
   continuesWatch,
   isReceiptKey,
+  isWithin,
   prefixesOf,
   receiptPrefix,
 } from "@vclock/protocol/internal";
@@ -21,7 +22,7 @@ import { StoreError } from "../errors.js";
 import { bytesOfValues } from "../state/container.js";
 import type { Core } from "../state/core.js";
 import { indexEntries } from "../state/layout/index-entries.js";
-import { isWithin, PrefixDots } from "./prefix-dots.js";
+import { PrefixDots } from "./prefix-dots.js";
 import { RecentChanges } from "./recent-changes.js";
 import type { RequestTable } from "./request-table.js";
 import { deviceReply } from "./replies/device-reply.js";

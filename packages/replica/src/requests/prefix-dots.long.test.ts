@@ -4,7 +4,7 @@ import { describe, expect, it, vi } from "vitest";
 import { updateOf, writerOf } from "../../test/support/changes.js";
 import { Cluster } from "../../test/support/cluster.js";
 import { changesRequest, Follower } from "../../test/support/follower.js";
-import { isWithin } from "./prefix-dots.js";
+import { isWithin } from "@vclock/protocol/internal";
 
 const PAGE = { limit: 8 };
 const WAIT = { waitMs: 5_000, timeoutMs: 9_000 };

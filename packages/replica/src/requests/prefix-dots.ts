@@ -7,6 +7,7 @@
  * the clock at its start covers. Called while no batch is in flight.
  */
 import { type Dot, type NodeId, VersionVector } from "@vclock/clock";
+import { isWithin } from "@vclock/protocol/internal";
 import { fromUtf8 } from "../bytes/utf8.js";
 import type { Core } from "../state/core.js";
 import { type IndexEntry, indexEntries } from "../state/layout/index-entries.js";
@@ -30,11 +31,6 @@ interface Search {
   readonly found: Map<NodeId, Dot[]>;
   stage: "keys" | "deletes" | "done";
   lastKey?: string;
-}
-
-export function isWithin(prefixes: readonly string[], key: string): boolean {
-  // With a prefix as long as that of a space, `startsWith` takes several times as long.
-  return prefixes.some((prefix) => key.slice(0, prefix.length) === prefix);
 }
 
 export class PrefixDots {

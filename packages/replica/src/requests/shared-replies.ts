@@ -6,9 +6,8 @@
  */
 import type { VersionVector } from "@vclock/clock";
 import type { ChangesReply, ChangesRequest } from "@vclock/protocol";
-import { isComplete, isReceiptKey, stubOf } from "@vclock/protocol/internal";
+import { isComplete, isReceiptKey, isWithin, stubOf } from "@vclock/protocol/internal";
 import { bytesOfValues } from "../state/container.js";
-import { isWithin } from "./prefix-dots.js";
 import type { RecentChanges } from "./recent-changes.js";
 
 /** Longer replies are made for each device, so that they count towards the limits of a step. */

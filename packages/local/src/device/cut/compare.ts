@@ -1,7 +1,6 @@
 /** What a complete pull would take away from the device's cut. @see SPEC.md D-10 */
 import { CausalContext, dotsEqual, formatDot, type NodeId, VersionVector } from "@vclock/clock";
-import { fingerprintOfValue } from "@vclock/protocol/internal";
-import { hasKey } from "../meta.js";
+import { fingerprintOfValue, isWithin } from "@vclock/protocol/internal";
 import type { StoredVersion, Draft } from "../state.js";
 import { dotsOf, hasExpired, isSameValue } from "../view.js";
 import { firstLostCounters } from "./lost-dots.js";
@@ -29,7 +28,7 @@ export function compare(draft: Draft, pull: Pull, nowMs: number): Difference {
   for (const [key, fresh] of pull.overlay.rows) {
     if (damaged?.has(key)) continue;
     goesBack ||= pull.isMoved && draft.row(key).versions.some(isLacking);
-    if (!hasKey(meta.copied, key)) continue;
+    if (!isWithin(meta.copied, key)) continue;
     goesBack ||= !isLevel && returned(draft.row(key).versions, fresh, meta.seen).length > 0;
     isReused ||= pull.isExact && isUnexplained(draft, pull, key, nowMs);
   }

@@ -1,10 +1,11 @@
 /** Makes a complete pull the device's cut, in one step. @see SPEC.md D-4, D-5, D-10 */
 import { CausalContext, dotsEqual, VersionVector } from "@vclock/clock";
 import type { Receipt } from "@vclock/protocol";
+import { isWithin } from "@vclock/protocol/internal";
 import { assert } from "../assert.js";
 import { resendFiles } from "../files/uploaded.js";
 import { reviewMembership } from "../membership/review.js";
-import { activeOf, hasKey, timeOf } from "../meta.js";
+import { activeOf, timeOf } from "../meta.js";
 import { noticeRestore, type RestoreEvidence } from "../outbox/restore.js";
 import { edit } from "../outbox/edit.js";
 import { confirm, settle } from "../outbox/outcome.js";
@@ -94,7 +95,7 @@ export function install(
  * them, so only their dots can reveal a loss.
  */
 function loseSetAside({ overlay, prefixes }: Pull, kept: VersionVector): void {
-  overlay.remove([""], (each, key) => !hasKey(prefixes, key) && !isIn(kept, each));
+  overlay.remove([""], (each, key) => !isWithin(prefixes, key) && !isIn(kept, each));
 }
 
 /** @returns the earlier rows of the records that have changed */
@@ -114,7 +115,7 @@ function installRows(draft: Draft, { overlay, prefixes, runs: more }: Pull): Row
       isSameVersion(version, old[at] as StoredVersion) &&
       (version.expiresAtMs ?? version.parts) === undefined;
     if (old.length !== versions.length || !versions.every(isKept)) {
-      if (copied.length > 0 && hasKey(prefixes, key)) replaced.add(key, row);
+      if (copied.length > 0 && isWithin(prefixes, key)) replaced.add(key, row);
       draft.setRow(key, { versions });
     }
     if (edited.has(key)) forgetFound(draft, key);
@@ -136,7 +137,7 @@ function takeReceipts(draft: Draft, pull: Pull, options: InstallOptions, nowMs: 
   const numbers = new Set(receipts.map(({ number }) => number));
   for (const change of draft.sent()) {
     const { key, receipt, amount, push = 0 } = change;
-    if (receipt === undefined || change.isCopied || !hasKey(copied, key)) continue;
+    if (receipt === undefined || change.isCopied || !isWithin(copied, key)) continue;
     // Any receipt of an increment's push is enough, because the counter counts duplicates once.
     if (pulled.covers(receipt) || (amount !== undefined && numbers.has(push)))
       draft.setChange(change, { isCopied: true });

@@ -1,9 +1,8 @@
 /** The versions that a pull has collected, on top of the device's cut. @see SPEC.md D-5 */
 import { type Dot, dotsEqual } from "@vclock/clock";
 import type { ChangesReply, Slice, Value, Version } from "@vclock/protocol";
-import { fingerprintOfValue, type Stub, stubOf } from "@vclock/protocol/internal";
+import { fingerprintOfValue, isWithin, type Stub, stubOf } from "@vclock/protocol/internal";
 import { assert } from "../assert.js";
-import { hasKey } from "../meta.js";
 import type { StoredVersion, Source } from "../state.js";
 import { isSameValue } from "../view.js";
 
@@ -38,7 +37,7 @@ export class Overlay {
   *within(
     prefixes: readonly string[],
   ): Generator<{ key: string; versions: readonly StoredVersion[] }> {
-    for (const [key, versions] of this.rows) if (hasKey(prefixes, key)) yield { key, versions };
+    for (const [key, versions] of this.rows) if (isWithin(prefixes, key)) yield { key, versions };
     for (const prefix of new Set(prefixes)) {
       if (prefixes.some((other) => other !== prefix && prefix.startsWith(other))) continue;
       for (const [key, { versions }] of this.#source.state.rows.range({ prefix }))
@@ -59,7 +58,7 @@ export class Overlay {
 
   /** Forgets the keys of all other prefixes. */
   keep(prefixes: readonly string[]): void {
-    for (const key of this.rows.keys()) if (!hasKey(prefixes, key)) this.rows.delete(key);
+    for (const key of this.rows.keys()) if (!isWithin(prefixes, key)) this.rows.delete(key);
     this.#holes = this.#holes.filter(({ key }) => this.rows.has(key));
   }
 

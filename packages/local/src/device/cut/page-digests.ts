@@ -5,9 +5,8 @@
  * @see SPEC.md D-5, R-21
  */
 import type { NodeId, VersionVector } from "@vclock/clock";
-import { digestOf } from "@vclock/protocol/internal";
+import { digestOf, isWithin } from "@vclock/protocol/internal";
 import { firstWhere } from "../key-order.js";
-import { hasKey } from "../meta.js";
 import type { StoredVersion } from "../state.js";
 import { hasExpired } from "../view.js";
 import type { Overlay } from "./overlay.js";
@@ -53,7 +52,7 @@ export class PageDigests {
   /** The digest of the page from `since` to `next`, without the versions that have expired. */
   of(since: VersionVector, next: VersionVector, nowMs: number): number {
     const overlay = this.#overlay;
-    const pulled = [...overlay.rows.keys()].filter((key) => hasKey(this.prefixes, key));
+    const pulled = [...overlay.rows.keys()].filter((key) => isWithin(this.prefixes, key));
     const keys = Array.from(new Set([...pulled, ...this.#others]), (key): Keyed => {
       const versions = overlay.versions(key).filter((version) => !hasExpired(version, nowMs));
       return { key, versions };

@@ -13,7 +13,8 @@ import type {
   ReadRequest,
   Receipt,
 } from "@vclock/protocol";
-import { hasKey, type Meta, sessionOf, union } from "../meta.js";
+import { isWithin } from "@vclock/protocol/internal";
+import { type Meta, sessionOf, union } from "../meta.js";
 import type { Source } from "../state.js";
 import { dotsOf } from "../view.js";
 import { Listing } from "./listing.js";
@@ -232,7 +233,7 @@ export class Pull {
     const { prefixes, compares, begun = reply.clock } = listing;
     const isFirst = this.#followed.length === 0;
     if (isFirst) this.since = compares ? begun : listing.since;
-    if (this.#followed.every((prefix) => hasKey(prefixes, prefix))) this.#begun = begun;
+    if (this.#followed.every((prefix) => isWithin(prefixes, prefix))) this.#begun = begun;
     this.#followed = this.prefixes;
     this.#listing = undefined;
     this.#isLevel =

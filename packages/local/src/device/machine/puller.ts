@@ -6,10 +6,10 @@
  */
 import { VersionVector } from "@vclock/clock";
 import type { ChangesReply, ReadReply } from "@vclock/protocol";
-import { FEW_PREFIXES_MAX, prefixesOf } from "@vclock/protocol/internal";
+import { FEW_PREFIXES_MAX, isWithin, prefixesOf } from "@vclock/protocol/internal";
 import { install } from "../cut/install.js";
 import { Pull, type PullRequest } from "../cut/pull.js";
-import { activeOf, hasKey, sessionOf, timeOf, type Witness } from "../meta.js";
+import { activeOf, sessionOf, timeOf, type Witness } from "../meta.js";
 import { refuse } from "../prefixes.js";
 import type { Failure } from "../state.js";
 import { isSteady } from "../timeline.js";
@@ -367,7 +367,7 @@ export class Puller {
     const { timeMs, clock, receipts = [] } = reply;
     if (witness === undefined || timeMs === undefined || timeMs > witness.atMs + WITNESS_MS)
       return false;
-    const isVisible = witness.user === connection.hello.user && hasKey(prefixes, witness.key);
+    const isVisible = witness.user === connection.hello.user && isWithin(prefixes, witness.key);
     return (
       isVisible &&
       clock.covers(witness.dot) &&

@@ -3,7 +3,7 @@
  * @see SPEC.md D-3, D-7
  */
 import type { Receipt, WriteReply } from "@vclock/protocol";
-import { RESERVED_MESSAGE } from "@vclock/protocol/internal";
+import { refusesReserved } from "@vclock/protocol/internal";
 import { isFinal } from "../failure.js";
 import { hasFreeChanges } from "../membership/holds.js";
 import { type Meta, timeOf } from "../meta.js";
@@ -234,8 +234,6 @@ export class Pusher {
     const core = this.#core;
     const { code, detail } = failure;
     const isDenied = detail === "no-permission";
-    // oxlint-disable-next-line vclock/no-error-text -- servers of earlier releases send no detail
-    const isReserved = failure.message.includes(RESERVED_MESSAGE);
     if (detail === "id-reused") {
       const writer = core.randomId();
       core.store((draft) => isInFlight(draft.meta, meta) && takeWriter(draft, writer));
@@ -245,7 +243,7 @@ export class Pusher {
     } else if (isDenied && lastSerial > this.#askedAfter) {
       this.#askedAfter = core.meta.serial;
       this.#connector.askToken();
-    } else if (sent.isBatch && isReserved) {
+    } else if (sent.isBatch && refusesReserved(failure)) {
       // The server is older, or has passed the push on to an older one.
       connection.takesBatches = false;
       core.store((draft) => splitBatch(draft, meta, failure, atMs));

@@ -10,6 +10,7 @@ import {
   hasPath,
   INVITATIONS,
   isWeaker,
+  isWithin,
   memberOf,
   type Role,
   roleIn,
@@ -18,7 +19,7 @@ import {
   weakestRole,
 } from "@vclock/protocol/internal";
 import { isIn, isSameVersion, returned } from "../cut/compare.js";
-import { hasKey, timeOf } from "../meta.js";
+import { timeOf } from "../meta.js";
 import type { Change, Draft, Lost, StoredVersion } from "../state.js";
 
 /** Beyond this many, the device forgets its oldest step-down. */
@@ -81,7 +82,7 @@ export function keepLostWithdrawals(draft: Draft, { fresh, safe }: Restored): vo
     isIn(safe, version) || (version.writtenAtMs ?? 0) < timeOf(draft.meta, syncedAtMs) + SKEW_MS;
   for (const [key, versions] of fresh) {
     const { space, path } = (key.includes(INVITATIONS) && spaceKeyOf(key)) || {};
-    if (!path?.startsWith(INVITATIONS) || !hasKey(copied, key)) continue;
+    if (!path?.startsWith(INVITATIONS) || !isWithin(copied, key)) continue;
     // The emptying of a space is not repeated.
     if (draft.row(space + DELETED).versions.length > 0) continue;
     const row = draft.row(key);

@@ -10,6 +10,7 @@ import {
   DELETED,
   isMembership,
   isWeaker,
+  isWithin,
   memberOf,
   MEMBERS,
   type Role,
@@ -20,7 +21,6 @@ import {
   textIn,
   weakestRole,
 } from "@vclock/protocol/internal";
-import { hasKey } from "../meta.js";
 import { edit } from "../outbox/edit.js";
 import type { Draft, Lost, StoredVersion } from "../state.js";
 import { isStepDown, lostRole } from "./losses.js";
@@ -84,7 +84,7 @@ function isSettled(draft: Draft, loss: Loss): boolean {
   const { versions } = draft.row(key);
   // An earlier release may have kept it.
   if (at.path === DELETED) return true;
-  if (!hasKey(draft.meta.copied, key)) return false;
+  if (!isWithin(draft.meta.copied, key)) return false;
   if (lost.isWithdrawn) return !versions.some(({ dot }) => lost.context.covers(dot));
   if (isStepDown(key)) return versions.length > 0;
   if (memberOf(key) === undefined) return false;
@@ -118,7 +118,7 @@ function lowersAccess(draft: Draft, loss: Loss): boolean {
 function maySend(draft: Draft, { key, at, lost }: Loss): boolean {
   const { owner, copied } = draft.meta;
   const { user = "" } = owner;
-  if (isStepDown(key) && !hasKey(copied, key)) return lost.version.user === user;
+  if (isStepDown(key) && !isWithin(copied, key)) return lost.version.user === user;
   const versionsOf = (each: string): readonly StoredVersion[] => draft.row(each).versions;
   const { role, isOwner, hasSteppedDown } = standingOf(at, user, versionsOf);
   if (at.path === STEPPED_DOWN) {

@@ -1,7 +1,8 @@
 /** Adds up groups: what is left of them, and how much room that needs. @see SPEC.md D-7, R-22 */
 import { CausalContext, VersionVector } from "@vclock/clock";
 import { partOf, requestFrameBytesMax, utf8Length } from "@vclock/protocol";
-import { hasKey, localDot } from "../meta.js";
+import { isWithin } from "@vclock/protocol/internal";
+import { localDot } from "../meta.js";
 import type { Change, Draft } from "../state.js";
 import { withRealDots } from "../view.js";
 import { bytesOf, CONTEXT_BYTES, PUSH_CHANGES_MAX } from "./check.js";
@@ -128,7 +129,7 @@ function growthOf(draft: Draft, change: Change): Pick<Totals, "growthBytes" | "u
     const hasSeenSome = !VersionVector.empty
       .with(meta.node, meta.serial)
       .dominates(change.context.ceiling());
-    const isUnsure = hasSeenSome && !hasKey(meta.copied, key);
+    const isUnsure = hasSeenSome && !isWithin(meta.copied, key);
     return { growthBytes: addedBytes, unsureBytes: isUnsure ? addedBytes : 0 };
   }
   // Only aliases count here. The other changes that have a dot are not in the cut yet.

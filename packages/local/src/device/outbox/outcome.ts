@@ -1,9 +1,9 @@
 /** How changes leave a push, and the outbox. @see SPEC.md D-4, D-6, D-7 */
 import { CausalContext, type Dot, dotsEqual } from "@vclock/clock";
 import { partOf, type Receipt } from "@vclock/protocol";
-import { JOIN, spaceKeyOf } from "@vclock/protocol/internal";
+import { isWithin, JOIN, spaceKeyOf } from "@vclock/protocol/internal";
 import { rememberSpaceState } from "../membership/losses.js";
-import { activeOf, hasKey, type Meta, type Refused } from "../meta.js";
+import { activeOf, type Meta, type Refused } from "../meta.js";
 import { learnName } from "../owner.js";
 import { type Change, type StoredVersion, type Draft, type Failure, groupsOf } from "../state.js";
 import { versionsOf } from "../view.js";
@@ -100,9 +100,9 @@ export function settle(draft: Draft, changes: readonly Change[] = draft.sent()):
   for (const change of changes) {
     const { key, receipt, dot } = change;
     if (receipt === undefined || (flight !== undefined && change.push === push)) continue;
-    const isPulled = hasKey(active, key);
-    if (isPulled && !(hasKey(copied, key) && clock.covers(receipt))) continue;
-    if (!isPulled && hasKey(setAside, key) && spaceKeyOf(key)?.path !== JOIN)
+    const isPulled = isWithin(active, key);
+    if (isPulled && !(isWithin(copied, key) && clock.covers(receipt))) continue;
+    if (!isPulled && isWithin(setAside, key) && spaceKeyOf(key)?.path !== JOIN)
       keepShowing(draft, change);
     const written = dot && draft.row(key).versions.find((each) => dotsEqual(each.dot, dot));
     if (written !== undefined && change.amount === undefined) learnName(draft, written);

@@ -7,8 +7,8 @@
  *
  * @see SPEC.md D-7
  */
+import { isWithin } from "@vclock/protocol/internal";
 import { heldChanges } from "../membership/holds.js";
-import { hasKey } from "../meta.js";
 import type { Change, Draft } from "../state.js";
 import { PUSH_CHANGES_MAX } from "./check.js";
 import { type Group, relatedSets, takesAway, unsentGroups } from "./dependencies.js";
@@ -124,7 +124,7 @@ function* candidates(
 function mayHelp(draft: Draft, change: Change): boolean {
   const { versions, changes } = draft.row(change.key);
   const isNew =
-    versions.length === 0 && changes.length === 1 && hasKey(draft.meta.copied, change.key);
+    versions.length === 0 && changes.length === 1 && isWithin(draft.meta.copied, change.key);
   return !isNew || change.value === undefined || goesFirst(draft.meta, change) || goesAlone(change);
 }
 
