@@ -2,7 +2,7 @@
 import { createHmac, randomUUID } from "node:crypto";
 import { jwtPart } from "@vclock/toolkit/jwt";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
-import { TestClient } from "./support/client.js";
+import { defaults, TestClient, valueOf } from "./support/client.js";
 import { TestIssuer } from "./support/issuer.js";
 import { serve } from "./support/sign-in.js";
 import { FAR, Host, HOSTS, isFramed, TRANSPORTS } from "./support/transports.js";
@@ -113,6 +113,32 @@ describe("a JWT", () => {
     await vi.waitFor(async () => expect(await who(b.token("ann"))).toBe(429), PATIENT);
     expect(await who(b.token("bob"))).toBe("b:bob");
   });
+});
+
+it("a write counts each of its keys as a request only if it returns their versions", async () => {
+  const issuer = await TestIssuer.start();
+  const { server } = await serve({ app: issuer.entry({ ...OWN, requestsPerSecond: 10 }) });
+  const outcomeAfterWrite = async (user: string, returnVersions: boolean) => {
+    const client = await TestClient.withToken(server.port, issuer.token(user));
+    const change = { value: valueOf("v"), context: undefined, ttlMs: undefined };
+    const others = Array.from({ length: 159 }, (_, at) => ({
+      key: `users/${user}/${at}`,
+      ...change,
+    }));
+    const key = `users/${user}/first`;
+    const id = client.post({
+      type: "update",
+      key,
+      ...defaults({}),
+      ...change,
+      others,
+      returnVersions,
+    });
+    expect(await client.reply(id)).toMatchObject({ type: "writeReply" });
+    return client.update(key, "next");
+  };
+  expect(await outcomeAfterWrite("ann", false)).toMatchObject({ type: "writeReply" });
+  expect(await outcomeAfterWrite("bob", true)).toMatchObject({ code: "overloaded" });
 });
 
 it("a changed access file applies to connected end users", async () => {

@@ -35,6 +35,7 @@ export const network: Benchmark = {
 - **The first sync** starts in a reloaded page, and ends when all records are in IndexedDB and in an array. A record has an id and six fields. The first sync, reopening and the offline changes include connecting.
 - **Yjs** has the records as nested maps, with y-indexeddb and y-websocket. Its server does not compress by default; the second one has \`permessage-deflate\`.
 - **Typing** adds a character to a Yjs text every 70 ms. Pictures, files and values are random bytes.
+- **Another user** updates a key in another space about 25 times per second, with the SDK and without the slow link.
 - **Round trips** are counted by reopening again over a link whose round trip takes one second longer. Each extra second is one round trip.`,
   run: (run) =>
     withChromium(run.workspace, async (launch) => {

@@ -1,7 +1,9 @@
 /** What the benchmark `network` measures. Each case gives some rows of its table. */
+import { setTimeout as delay } from "node:timers/promises";
 import { median } from "../statistics.js";
 import { figure } from "../results/table.js";
 import type { Board, BoardServer } from "./board-server.js";
+import { beside } from "./bystander.js";
 import { type Card, cardsOf } from "./cards.js";
 import { type RemoteTab, ROUND_TRIP_MS } from "./remote-tab.js";
 
@@ -12,6 +14,7 @@ export const FULL = {
   offline: 200,
   uploadKB: 1_000,
   inserts: 2_000,
+  idleMs: 20_000,
   keystrokes: 40,
 };
 
@@ -22,6 +25,7 @@ export const QUICK: Sizes = {
   offline: 2,
   uploadKB: 10,
   inserts: 2,
+  idleMs: 1,
   keystrokes: 2,
 };
 
@@ -31,6 +35,8 @@ export type Sizes = typeof FULL;
 export interface Pair {
   readonly writer: RemoteTab;
   readonly reader: RemoteTab;
+  /** The host and HTTP port of its server. */
+  readonly host: string;
   /** Gives its server a new board. */
   readonly addBoard: (cards?: readonly Card[]) => Promise<Board>;
 }
@@ -108,12 +114,19 @@ export async function echo({ writer, addBoard }: Pair, sizes: Sizes): Promise<Me
   };
 }
 
-export async function inserts({ writer, addBoard }: Pair, sizes: Sizes): Promise<Measure> {
+export async function inserts({ writer, host, addBoard }: Pair, sizes: Sizes): Promise<Measure> {
   return async (round) => {
     await writer.tab.call("open", round, (await addBoard()).owner);
-    const { ms } = await writer.measure("insert", cardsOf(sizes.inserts));
+    const other = (await addBoard()).owner;
+    const cards = cardsOf(sizes.inserts);
+    const busy = await beside(host, other, () => writer.measure("insert", cards));
     await writer.reset();
-    return { [`inserting ${figure(sizes.inserts)} records, ms`]: ms };
+    const idle = await beside(host, other, () => delay(sizes.idleMs));
+    return {
+      [`inserting ${figure(sizes.inserts)} records, ms`]: busy.result.ms,
+      "another user's update meanwhile, p99 ms": busy.p99Ms,
+      "the same at an idle server, p99 ms": idle.p99Ms,
+    };
   };
 }
 

@@ -45,20 +45,20 @@ export class Stage {
   }
 
   async #yjs({ url }: { readonly url: string }): Promise<Pair> {
-    const { writer, reader } = await this.#open(url, "network-yjs");
+    const devices = await this.#open(url, "network-yjs");
     const addBoard = async (cards: readonly Card[] = []): Promise<Board> => {
       const seat = { space: randomUUID(), token: "" };
-      if (cards.length > 0) await writer.tab.call("fill", seat, cards);
+      if (cards.length > 0) await devices.writer.tab.call("fill", seat, cards);
       return { owner: seat, member: seat };
     };
-    return { writer, reader, addBoard };
+    return { ...devices, addBoard };
   }
 
-  async #open(url: string, page: string): Promise<Pick<Pair, "writer" | "reader">> {
+  async #open(url: string, page: string): Promise<Omit<Pair, "addBoard">> {
     const code = await bundle(page, this.#run.settings);
     const writer = await RemoteTab.open(this.#browsers[0], url, code);
     const reader = await RemoteTab.open(this.#browsers[1], url, code);
     this.#devices.push(writer, reader);
-    return { writer, reader };
+    return { writer, reader, host: new URL(url).host };
   }
 }
