@@ -11,7 +11,7 @@ export { inexactNumber, replaceNumbers } from "./values/json-text.js";
 export * from "./values/marked-values.js";
 export * from "./devices/receipts.js";
 export { CLIENT_REQUESTS } from "./schema/requests.js";
-export { refusesReserved, withDetail } from "./legacy/details.js";
+export { refusesReserved, RESERVED_MESSAGE, withDetail } from "./legacy/details.js";
 export {
   checkPacked,
   fits64Bits,

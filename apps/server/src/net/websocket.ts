@@ -22,9 +22,9 @@ const READ_AHEAD_BYTES = 16_384;
 
 export interface TunnelEvents {
   /** It is also called for what a paused tunnel reads ahead. */
-  data(bytes: Uint8Array): void;
-  error(error: Error): void;
-  end(): void;
+  readonly data: (bytes: Uint8Array) => void;
+  readonly error: (error: Error) => void;
+  readonly end: () => void;
 }
 
 /** The bytes in the messages of a WebSocket. Its methods are named like those of a socket. */

@@ -16,9 +16,6 @@ import { RESERVED_MARK, RESERVED_TAG, startsWith } from "../values/marked-values
 
 const INCREMENT = /* @__PURE__ */ RESERVED_MARK.concat(4);
 
-/** How servers of all releases refuse a reserved value. Devices match this sentence. */
-export const RESERVED_MESSAGE = "values of this form are reserved for servers";
-
 const fields = /* @__PURE__ */ (() =>
   packed(
     record<{ amount: number; id: string }>("increment", {

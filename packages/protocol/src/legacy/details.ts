@@ -4,7 +4,6 @@
  *
  * Older clients match the same sentences, so servers must keep them.
  */
-import { RESERVED_MESSAGE } from "../devices/batches.js";
 import type { ErrorReply } from "../messages/client-messages.js";
 import type { DetailCode } from "../messages/detail.js";
 import type { Refusal } from "../messages/hello.js";
@@ -35,6 +34,9 @@ const OF_OLDER_RELEASES: Sentences = {
   "no-certificate": /^\S+ has not shown a certificate/,
   "name-taken": /^\S+ is already running as/,
 };
+
+/** How servers of all releases refuse a reserved value. */
+export const RESERVED_MESSAGE = "values of this form are reserved for servers";
 
 /** Whether a server has refused a value of the reserved form, as older ones do with a batch. */
 export function refusesReserved({ message }: Pick<Reported, "message">): boolean {
