@@ -112,7 +112,7 @@ export class Connection {
     socket.setNoDelay(true);
     socket.setKeepAlive(true, 60_000);
     socket.on("timeout", () => {
-      if (this.bufferedBytes > 0) this.destroy("does not read", "slow-reader");
+      if (socket.writableLength > 0) this.destroy("does not read", "slow-reader");
     });
     this.#heartbeat =
       tunnel &&

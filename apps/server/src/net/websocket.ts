@@ -71,7 +71,7 @@ export class Tunnel {
   }
 
   pause(): void {
-    this.#roomBytes = READ_AHEAD_BYTES;
+    this.#roomBytes = Math.min(this.#roomBytes, READ_AHEAD_BYTES);
   }
 
   resume(): void {
