@@ -8,6 +8,7 @@
 import { randomBytes } from "node:crypto";
 
 import type { CausalContext } from "@vclock/clock";
+import { isWithin } from "@vclock/protocol/internal";
 import type { Access } from "@vclock/sdk";
 
 import type { Copied, DottedVersion } from "./difference.js";
@@ -63,7 +64,7 @@ export class CounterCopy {
     isReported = false,
   ): Promise<"copied" | "deleted" | "conflict" | "same" | "changed" | "absent" | undefined> {
     const known = this.#record.counterOf(key);
-    if (known === undefined && !beginsWith(key, this.#prefixes)) return undefined;
+    if (known === undefined && !isWithin(this.#prefixes, key)) return undefined;
     const total = numberIn(source);
     const present = numberIn(versions.map(asNumber));
     if (total === undefined) return undefined;
@@ -123,12 +124,8 @@ export class CounterCopy {
     const isCopied = source.some(({ dot }) => record.hasCopied(dot));
     if (isCopied && !isReported) return undefined;
     if (copy === undefined || source.length === 0) return 0;
-    return !isCopied && beginsWith(key, record.prefixes) ? 0 : "unknown";
+    return !isCopied && isWithin(record.prefixes, key) ? 0 : "unknown";
   }
-}
-
-function beginsWith(key: string, prefixes: readonly string[]): boolean {
-  return prefixes.some((prefix) => key.startsWith(prefix));
 }
 
 /** The site also adds to an integer that is written as text, as `vc resolve` does. */

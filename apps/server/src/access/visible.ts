@@ -17,7 +17,13 @@ import {
   type TracedEvent,
   type UpdateRequest,
 } from "@vclock/protocol";
-import { isReceiptKey, isReceiptsListing, isWrite, prefixesOf } from "@vclock/protocol/internal";
+import {
+  isReceiptKey,
+  isReceiptsListing,
+  isWrite,
+  prefixesOf,
+  sharedLength,
+} from "@vclock/protocol/internal";
 import { isAllowed, type Need, REQUEST_NEEDS } from "./rules.js";
 import { compareKeys, may, type User, visibleParts } from "./user.js";
 
@@ -169,10 +175,7 @@ function commonPrefix(user: User, { prefix }: ChangesRequest): string {
   const parts = visibleParts(user, "watch", prefix);
   const [first = prefix] = parts;
   const last = parts.at(-1) ?? prefix;
-  let length = 0;
-  while (length < first.length && first[length] === last[length]) length += 1;
-  // Half of a surrogate pair is not valid Unicode.
-  return first.slice(0, length).replace(/[\uD800-\uDBFF]$/, "");
+  return first.slice(0, sharedLength(first, last));
 }
 
 /** Fields of an event that tell nothing about its operation. */

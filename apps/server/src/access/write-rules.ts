@@ -8,6 +8,7 @@ import type { ClientRequest } from "@vclock/protocol";
 import {
   authorOfKey,
   isWeaker,
+  isWithin,
   isWrite,
   type Role,
   type RuleDemand,
@@ -138,6 +139,6 @@ function demandOf(
 
 /** A user is the admin of their private prefixes, and a writer of those that they share. */
 function roleOutsideSpaces(user: User, key: string): Role | undefined {
-  if (user.rules?.privatePrefixes.some((prefix) => key.startsWith(prefix))) return "admin";
+  if (isWithin(user.rules?.privatePrefixes ?? [], key)) return "admin";
   return may(user, "write", key) ? "writer" : undefined;
 }

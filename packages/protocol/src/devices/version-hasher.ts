@@ -41,7 +41,7 @@ export class VersionHasher {
   }
 }
 
-/** A text as JSON writes it between the quotes. */
+/** Escapes a string for JSON, without adding the quotes. */
 function escaped(text: string): string {
   return PLAIN.test(text) ? text : JSON.stringify(text).slice(1, -1);
 }
