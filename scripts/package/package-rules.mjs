@@ -62,6 +62,9 @@ function checkManifest({ dir, node, manifest, files }) {
     ...ranges
       .filter(([, range]) => /^(?:workspace|catalog|file|link):/.test(range))
       .map(([name, range]) => `${name}: ${range} means nothing outside this repository`),
+    ...ranges
+      .filter(([name, range]) => !name.startsWith("@vclock/") && /^\d/.test(range))
+      .map(([name, range]) => `${name}: ${range} keeps patch releases from users; write ~${range}`),
     ...equal("exports of package.json", manifest.exports?.["./package.json"], "./package.json"),
     ...entries.flatMap(([path, entry]) =>
       typeof entry === "string"

@@ -77,6 +77,7 @@ describe("package.json", () => {
     [{ private: true }, /^private/],
     [{ scripts: { postinstall: "node x.js" } }, /^scripts\.postinstall/],
     [{ dependencies: { "@vclock/clock": "workspace:^" } }, /^@vclock\/clock: workspace:\^ means/],
+    [{ dependencies: { fflate: "0.8.3" } }, /^fflate: 0\.8\.3 keeps patch releases/],
     [{ exports: {} }, /^exports of package.json is undefined/],
     [{ bin: { thing: "bin/gone.js" } }, /^thing: bin\/gone\.js is not packed$/],
   ])("%j", (manifest, problem) => {
