@@ -10,6 +10,7 @@ import { unescape } from "node:querystring";
 import { styleText } from "node:util";
 import {
   type Connect,
+  type DevEnvironment,
   isFileLoadingAllowed,
   normalizePath,
   type Plugin,
@@ -51,7 +52,7 @@ export function vclock(options: DevOptions = {}): Plugin {
       // Some frameworks create a server during a build, to render their pages.
       if (config.isProduction) return;
       if (config.plugins.some(({ name }) => name.startsWith("vitest"))) return;
-      const lease = await start(config, options);
+      const lease = await start(server.environments.client.config, options);
       leases.set(config, lease);
       server.middlewares.use(hideUndoFiles);
       announce(server, lease.mode);
@@ -83,7 +84,7 @@ export const demoSignIn = (given) => signIn({ ...given, url: given?.url ?? ${JSO
   };
 }
 
-async function start(config: ResolvedConfig, options: DevOptions): Promise<Lease> {
+async function start(config: DevEnvironment["config"], options: DevOptions): Promise<Lease> {
   const { root, logger } = config;
   const folder = folderOf(root);
   if (isFileLoadingAllowed(config, normalizePath(join(folder, LAST_START)))) {
