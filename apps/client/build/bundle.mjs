@@ -143,8 +143,8 @@ const bundle = await rolldown({
   },
   plugins: [requireLate, commandLoaders, findCommon],
   preserveEntrySignatures: "allow-extension",
-  // These warnings depend on how busy the machine is.
-  checks: { bundlerTimings: false },
+  // Timings depend on how busy the machine is. The groups below decide the chunks.
+  checks: { bundlerTimings: false, ineffectiveChunkOptimization: false },
   onLog(level, log) {
     throw new Error(log.message);
   },
