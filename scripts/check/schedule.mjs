@@ -1,5 +1,9 @@
-// Decides which tests of a long run overlap. Turbo would start the largest packages last, because
-// they depend on the others, and the cores would idle while their tests wait for timers.
+// Decides which packages a quick run leaves out, and which tests of a long run overlap. Turbo would
+// start the largest packages last, because they depend on the others, and the cores would idle
+// while their tests wait for timers.
+
+/** No data depends on these tools and examples, so only a long run tests them. */
+export const LONG_ONLY = ["apps/driver", "bench", "examples/*", "packages/trace"];
 
 /**
  * The packages whose tests spend much of their time waiting, the longest first, and how many files

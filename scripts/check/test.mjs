@@ -7,7 +7,7 @@ import { spawn } from "node:child_process";
 import { rmSync } from "node:fs";
 
 import { root, toolEnv, workspaceDirs } from "../lib.mjs";
-import { overlap } from "./schedule.mjs";
+import { LONG_ONLY, overlap } from "./schedule.mjs";
 import { countResults, forgetResults, newResults, unhandledError } from "./sum-tests.mjs";
 import { printSlowest, startWatch, TIMES_FILE } from "./times.mjs";
 
@@ -73,6 +73,7 @@ async function checkStatically() {
     () => check("structure", node, "scripts/check/check-tree.mjs"),
     () => check("documents", node, "scripts/check/check-docs.mjs"),
     () => check("manual", node, "scripts/check/check-manual.mjs"),
+    () => check("promises", node, "scripts/check/check-promises.mjs"),
     () => check("unused code and dependencies", "knip", "--no-progress"),
     () => check("changesets", node, "scripts/release/check-changes.mjs"),
   );
@@ -101,7 +102,10 @@ async function runLongTests() {
 
 async function runQuickTests() {
   const telling = setInterval(tellResults, 500);
-  await stage("Tests", () => turbo("tests", "test", "//#test:scripts", "--concurrency=150%"));
+  const filters = LONG_ONLY.map((dir) => `--filter=!./${dir}`);
+  await stage("Tests", () =>
+    turbo("tests", "test", "//#test:scripts", ...filters, "--concurrency=150%"),
+  );
   clearInterval(telling);
   tellResults();
 }

@@ -51,7 +51,7 @@ describe("a counter", () => {
     expect(reply.versions?.map(({ value }) => unpackValue(value.bytes))).toEqual([6, 100]);
   });
 
-  it("loses nothing that was added on both sides of a partition", () => {
+  it("loses nothing that was added on both sides of a partition (P-13)", () => {
     const cluster = new Cluster(3);
     cluster.isolate("s3");
     add(cluster, "s1", 10);
@@ -71,7 +71,7 @@ describe("a counter", () => {
     expect(numbers(cluster, "s1", "n")).toEqual([5]);
   });
 
-  it("counts an addition once that only a dead server had, however many follow before that server is back", () => {
+  it("counts an addition once that only a dead server had, however many follow before that server is back (P-13)", () => {
     const cluster = new Cluster(3);
     const { world } = cluster;
     const ask = (server: string, id?: string): void => {

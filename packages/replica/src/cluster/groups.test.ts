@@ -35,7 +35,7 @@ describe("several changes in one request", () => {
       expect(textsOf(cluster, server, ["a", "b", "c"]), server).toEqual(["1", "", "3"]);
   });
 
-  it("arrive together, however small the messages are and however late others come", () => {
+  it("arrive together, however small the messages are and however late others come (P-12)", () => {
     const cluster = new Cluster(3, { operationsPerMessageMax: 2 });
     const { world } = cluster;
     // A change that the group depends on reaches s3 last.

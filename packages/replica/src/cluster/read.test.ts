@@ -257,17 +257,14 @@ describe("a session (P-4)", () => {
 });
 
 describe("causal order across keys", () => {
-  it("never shows an effect without its cause", () => {
+  it("never shows an effect without its cause (P-4)", () => {
     const cluster = new Cluster(3);
     cluster.isolate("s3");
     cluster.update("s1", "photo", "holiday");
-    cluster.update("s2", "comment", "lovely", { context: CausalContext.empty });
     cluster.world.connect("s2", "s3");
     cluster.world.settle();
-    cluster.world.pass(cluster.world.tuning.heartbeatMs);
-    cluster.world.settle();
-    const comment = cluster.values("s3", "comment");
-    if (comment.length > 0) expect(cluster.values("s3", "photo")).toEqual(["holiday"]);
+    cluster.update("s2", "comment", "lovely", { context: CausalContext.empty });
+    expect([cluster.values("s3", "photo"), cluster.values("s3", "comment")]).toEqual([[], []]);
     cluster.world.heal();
     expect(cluster.values("s3", "comment")).toEqual(["lovely"]);
   });

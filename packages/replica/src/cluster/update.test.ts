@@ -20,7 +20,7 @@ describe("an update supersedes what its context covers (R-1)", () => {
     expect(cluster.values("s2", "k")).toEqual(["one", "two"]);
   });
 
-  it("with a read's context: exactly what that read saw", () => {
+  it("with a read's context: exactly what that read saw (P-2)", () => {
     const cluster = new Cluster(3);
     cluster.update("s1", "k", "one");
     const seen = CausalContext.of(cluster.read("s1", "k").clock);
@@ -242,7 +242,7 @@ describe("the answer to an update (R-1)", () => {
     expect(world.answers.map(({ client }) => client)).toEqual(clients);
   });
 
-  it("is unavailable and certainly not applied while too few servers are up", () => {
+  it("is unavailable and certainly not applied while too few servers are up (P-8)", () => {
     const cluster = new Cluster(3);
     cluster.isolate("s1");
     const reply = cluster.tryUpdate("s1", "k", "v", { consistency: "quorum", timeoutMs: 100 });
@@ -250,7 +250,7 @@ describe("the answer to an update (R-1)", () => {
     expect(cluster.values("s1", "k")).toEqual([]);
   });
 
-  it("is unavailable and unknown when applied but not confirmed in time", () => {
+  it("is unavailable and unknown when applied but not confirmed in time (P-8)", () => {
     const cluster = new Cluster(3);
     const client = cluster.askUpdate("s1", "k", "v", { consistency: "all", timeoutMs: 100 });
     cluster.world.commit("s1");

@@ -49,7 +49,7 @@ function changesSince(since: VersionVector, waitMs = 0): ChangesRequest {
 }
 
 describe("a value that has expired while its server is down", () => {
-  it("is hidden from every kind of read, and stays on the disk", () => {
+  it("is hidden from every kind of read, and stays on the disk (P-11)", () => {
     const cluster = orphaned([updateOf("k", "v", EXPIRING), updateOf("stays", "v")]);
     const { world } = cluster;
     expect(cluster.values("s2", "k")).toEqual(["v"]);

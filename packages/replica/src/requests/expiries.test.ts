@@ -39,7 +39,7 @@ describe("a value that expires", () => {
     for (const [asked] of spy.mock.calls) expect([...range(asked)]).toEqual([]);
   });
 
-  it("is deleted everywhere when it expires, and not before", () => {
+  it("is deleted everywhere when it expires, and not before (P-11)", () => {
     const cluster = new Cluster(3);
     write(cluster, "s1", "k");
     pass(cluster, TTL_MS - 500);

@@ -106,7 +106,7 @@ describe("an id that is not confirmed in time", () => {
     expect(world.ends).toHaveLength(1);
   });
 
-  it("has its dots not issued again, though its storage went back while the one that has them was away", () => {
+  it("has its dots not issued again, though its storage went back while the one that has them was away (P-1)", () => {
     const cluster = new Cluster(3, { confirmMs: CONFIRM_MS });
     const { world } = cluster;
     cluster.update("s1", "k", "one", { consistency: "all" });

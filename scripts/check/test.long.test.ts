@@ -33,6 +33,7 @@ function runTests(flags: string[], { failing = "nothing", tests = [] as object[]
     "check/check-tree",
     "check/check-docs",
     "check/check-manual",
+    "check/check-promises",
     "release/check-changes",
   ]) {
     write(`scripts/${script}.mjs`, "");
