@@ -75,6 +75,9 @@ catalogs:
     '@testing-library/react':
       specifier: 16.3.3
       version: 16.3.3
+    '@types/cross-spawn':
+      specifier: 6.0.6
+      version: 6.0.6
     '@types/node':
       specifier: ^20.19.0
       version: 20.19.43
@@ -99,6 +102,9 @@ catalogs:
     axe-core:
       specifier: 4.14.1
       version: 4.14.1
+    cross-spawn:
+      specifier: ~7.0.6
+      version: 7.0.6
     diff:
       specifier: 9.0.0
       version: 9.0.0
@@ -262,6 +268,9 @@ importers:
       '@vclock/driver':
         specifier: workspace:*
         version: link:apps/driver
+      cross-spawn:
+        specifier: 'catalog:'
+        version: 7.0.6
       dockerfile-utils:
         specifier: 'catalog:'
         version: 0.16.3
@@ -346,6 +355,9 @@ importers:
       '@vclock/trace':
         specifier: workspace:^
         version: link:../../packages/trace
+      cross-spawn:
+        specifier: 'catalog:'
+        version: 7.0.6
       reflect-metadata:
         specifier: 'catalog:'
         version: 0.2.2
@@ -353,6 +365,9 @@ importers:
         specifier: 'catalog:'
         version: 13.6.33
     devDependencies:
+      '@types/cross-spawn':
+        specifier: 'catalog:'
+        version: 6.0.6
       '@types/node':
         specifier: 'catalog:'
         version: 20.19.43
@@ -2787,6 +2802,9 @@ packages:
 
   '@types/cookies@0.9.2':
     resolution: {integrity: sha512-1AvkDdZM2dbyFybL4fxpuNCaWyv//0AwsuUk2DWeXyM1/5ZKm6W3z6mQi24RZ4l2ucY+bkSHzbDVpySqPGuV8A==}
+
+  '@types/cross-spawn@6.0.6':
+    resolution: {integrity: sha512-fXRhhUkG4H3TQk5dBhQ7m/JDdSNHKwR2BBia62lhwEIq9xGiQKLxd6LymNhn47SjXhsUEPmxi+PKw2OkW4LLjA==}
 
   '@types/deep-eql@4.0.2':
     resolution: {integrity: sha512-c9h9dVVMigMPc4bwTvC5dxqtqJZwQPePsWjPlpSOnojbor6pGqdk541lfA7AqFQr5pB1BRdq0juY9db81BwyFw==}
@@ -7008,6 +7026,10 @@ snapshots:
       '@types/connect': 3.4.38
       '@types/express': 5.0.6
       '@types/keygrip': 1.0.6
+      '@types/node': 20.19.43
+
+  '@types/cross-spawn@6.0.6':
+    dependencies:
       '@types/node': 20.19.43
 
   '@types/deep-eql@4.0.2': {}

@@ -31,6 +31,7 @@ catalog:
   "@tanstack/vue-db": 0.2.1
   "@testing-library/dom": 10.4.2
   "@testing-library/react": 16.3.3
+  "@types/cross-spawn": 6.0.6
   "@types/node": ^20.19.0
   "@types/oidc-provider": 9.16.1
   "@types/proxy-from-env": 1.0.4
@@ -39,6 +40,7 @@ catalog:
   "@types/ws": 8.18.2
   ajv: 8.21.0
   axe-core: 4.14.1
+  cross-spawn: ~7.0.6
   diff: 9.0.0
   dockerfile-utils: 0.16.3
   express-session: 1.19.0

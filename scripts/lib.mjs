@@ -1,7 +1,8 @@
 // Shared by the scripts of this folder. No dependencies: setup.mjs runs before they are installed.
-import { spawnSync } from "node:child_process";
+import childProcess from "node:child_process";
 import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync } from "node:fs";
-import { dirname, join, resolve } from "node:path";
+import { createRequire } from "node:module";
+import { delimiter, dirname, join, resolve, sep } from "node:path";
 
 /** The repository's root folder. */
 export const root = resolve(import.meta.dirname, "..");
@@ -45,7 +46,7 @@ export function plainEnv() {
 export function toolEnv() {
   return {
     ...process.env,
-    PATH: `${join(root, "node_modules/.bin")}${process.platform === "win32" ? ";" : ":"}${process.env.PATH}`,
+    PATH: `${join(root, "node_modules/.bin")}${delimiter}${process.env.PATH}`,
     VCLOCK_NODE: process.version,
     TURBO_TELEMETRY_DISABLED: "1",
     TURBO_NO_UPDATE_NOTIFIER: "1",
@@ -53,9 +54,31 @@ export function toolEnv() {
   };
 }
 
+/**
+ * On Windows, the tools in node_modules/.bin are batch files, which Node's own functions do not
+ * run. The replacement is loaded late, because it may not be installed yet.
+ *
+ * @returns {Pick<typeof childProcess, "spawn" | "spawnSync">}
+ */
+export function processes() {
+  if (process.platform !== "win32") return childProcess;
+  const { spawn, sync } = createRequire(import.meta.url)("cross-spawn");
+  return { spawn, spawnSync: sync };
+}
+
+/** A path as git, globs and our lists write it: with `/`, on Windows too. */
+export function withSlashes(path) {
+  return path.replaceAll(sep, "/");
+}
+
 /** Runs one of the workspace's tools in the root. */
 export function tool(name, args, options = {}) {
-  return spawnSync(name, args, { cwd: root, env: toolEnv(), encoding: "utf8", ...options });
+  return processes().spawnSync(name, args, {
+    cwd: root,
+    env: toolEnv(),
+    encoding: "utf8",
+    ...options,
+  });
 }
 
 /** Runs a tool that must succeed. @returns {string} its standard output */
@@ -78,7 +101,7 @@ export function listFiles() {
       .flatMap((entry) =>
         entry.isDirectory() ? walk(join(dir, entry.name)) : [join(dir, entry.name)],
       );
-  return walk("");
+  return walk("").map(withSlashes);
 }
 
 /** Copies all files that are not built into a new git repository. */

@@ -26,16 +26,17 @@ const wanted = fingerprint();
 const installed = existsSync(stampFile) ? readFileSync(stampFile, "utf8") : "";
 if (installed !== wanted) {
   const { name, version } = readJson("package.json").devEngines.packageManager;
-  const args = ["--yes", `${name}@${version}`, "install", "--frozen-lockfile"];
+  const command = `npx --yes ${name}@${version} install --frozen-lockfile`;
   const env = { ...process.env, CI: "true" };
   // Set when npm itself was started by `npx -c`; our npx would take them for its own arguments.
   delete env.npm_config_call;
   delete env.npm_config_package;
-  console.error(`Installing dependencies: npx ${args.join(" ")}`);
-  const { status, error } = spawnSync("npx", args, {
+  console.error(`Installing dependencies: ${command}`);
+  const { status, error } = spawnSync(command, {
     cwd: root,
     stdio: ["ignore", 2, 2],
-    shell: process.platform === "win32",
+    // On Windows, npx is a batch file.
+    shell: true,
     env,
   });
   if (status !== 0) {
@@ -44,3 +45,8 @@ if (installed !== wanted) {
   }
   writeFileSync(stampFile, wanted);
 }
+
+// Scripts such as `npm start` begin with `exec`, so that signals reach Node and not a shell.
+// Windows has no such command, so this one runs its arguments.
+const exec = join(root, "node_modules/.bin/exec.cmd");
+if (process.platform === "win32" && !existsSync(exec)) writeFileSync(exec, "@%*\r\n");

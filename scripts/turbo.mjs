@@ -2,5 +2,5 @@
 import { tool } from "./lib.mjs";
 
 const { status, error } = tool("turbo", process.argv.slice(2), { stdio: "inherit" });
-if (error !== undefined) console.error(error.message);
+if (error) console.error(error.message);
 process.exitCode = status ?? 1;

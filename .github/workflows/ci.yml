@@ -55,6 +55,27 @@ jobs:
       - run: .ci/install
       - run: npm test
 
+  windows:
+    name: Windows
+    runs-on: windows-latest
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          fetch-depth: 0
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 24
+      # Installs and builds in the same way as `npm start`.
+      - run: npm run vc help
+      - run: npx vitest run scripts/windows
+        env:
+          LONG: "1"
+      # Some tests still assume a POSIX system. This step lists them.
+      - run: npm test
+        continue-on-error: true
+        timeout-minutes: 25
+
   release-dry-run:
     name: Release, to a registry of its own
     runs-on: ubuntu-latest

@@ -15,7 +15,8 @@
 // publishes may import what its arrows allow; its tests also what devDependencies name. And every
 // environment variable that a test reads is part of the key of its cached results.
 import { readFileSync } from "node:fs";
-import { dirname, join, relative } from "node:path";
+// Git lists files with `/`, on Windows too.
+import { dirname, join, relative } from "node:path/posix";
 import { pathToFileURL } from "node:url";
 import { isDeepStrictEqual } from "node:util";
 
@@ -341,7 +342,7 @@ function checkManifest(dir, manifest) {
  * `vc`.
  */
 function checkRoot() {
-  const { catalog } = parse(readFileSync(join(root, "pnpm-workspace.yaml"), "utf8"));
+  const { catalog } = parse(readFileSync(`${root}/pnpm-workspace.yaml`, "utf8"));
   const externals = externalsOf(closureOf(GIT_PACKAGES).map(({ manifest }) => manifest));
   const wanted = Object.fromEntries(
     Object.entries(externals).map(([name, range]) => [
@@ -376,7 +377,7 @@ function checkTree() {
     ...packages.flatMap(({ dir, manifest }) => checkManifest(dir, manifest)),
     ...sources.flatMap((file) => {
       const pkg = packages.find(({ dir }) => file.startsWith(`${dir}/`));
-      const source = readFileSync(join(root, file), "utf8");
+      const source = readFileSync(`${root}/${file}`, "utf8");
       const variables = isTestFile(file) ? checkVariables(file, source, envOf(pkg)) : [];
       return checkFile(file, source, pkg).concat(
         checkLayers(file, source),

@@ -16,7 +16,7 @@ describe.skipIf(process.platform === "win32")(".ci/install, for a user who is no
     onTestFinished(() => rmSync(bin, { recursive: true }));
     const script = readFileSync(join(root, ".ci/install"), "utf8")
       .replace(/^programs="[^"]*"/m, 'programs="rare-program rare-package -"')
-      .replaceAll(/^ +install_(?:nats|caddy)\b.*/gm, ":");
+      .replaceAll(/^ +install_(?:nats|caddy|wine)\b.*/gm, ":");
     for (const [name, body] of Object.entries({ sudo, id: "echo 1001", uname: "echo Linux" })) {
       writeFileSync(join(bin, name), `#!/bin/sh\n${body}\n`, { mode: 0o755 });
     }
@@ -62,11 +62,15 @@ it("the summary says where a process died, and what went unhandled", () => {
   expect(unhandledError(stderr)).toContain("Worker forks emitted error");
 });
 
-it("the lock file has each native package for macOS too", () => {
+it.each(["darwin-arm64", "win32-x64"])("the lock file has each native package for %s", (system) => {
   const lock = readFileSync(join(root, "pnpm-lock.yaml"), "utf8");
   const missing = [...lock.matchAll(/^ {2}'?(\S*)linux-arm64(?:-gnu)?(@[\d.]+)'?:$/gm)]
-    .map(([, name, version]) => `${name}darwin-arm64${version}`)
-    .filter((name) => !lock.includes(name));
+    .map(([, name, version]) => `${name}${system}${version}`)
+    // Some names differ on Windows.
+    .filter(
+      (name) =>
+        !lock.replaceAll("-msvc@", "@").replaceAll("windows-64", "win32-x64").includes(name),
+    );
   expect(missing).toEqual([]);
 });
 

@@ -3,10 +3,9 @@
 // `npm test -- --force` ignores turbo's cache. `npm run test:long` adds the files `*.long.test.ts`,
 // and an installation of the packages as users do it. `npm run test:full` also sets `FULL`, with
 // which tests run many more seeds.
-import { spawn } from "node:child_process";
 import { rmSync } from "node:fs";
 
-import { root, toolEnv, workspaceDirs } from "../lib.mjs";
+import { processes, root, toolEnv, workspaceDirs } from "../lib.mjs";
 import { LONG_ONLY, overlap } from "./schedule.mjs";
 import { countResults, forgetResults, newResults, unhandledError } from "./sum-tests.mjs";
 import { printSlowest, startWatch, TIMES_FILE } from "./times.mjs";
@@ -24,7 +23,11 @@ const node = process.execPath;
 
 /** Runs a command of the workspace, and prints what it says when it fails. */
 async function check(title, name, ...args) {
-  const child = spawn(name, args, { cwd: root, env: toolEnv(), stdio: ["ignore", "pipe", "pipe"] });
+  const child = processes().spawn(name, args, {
+    cwd: root,
+    env: toolEnv(),
+    stdio: ["ignore", "pipe", "pipe"],
+  });
   let said = "";
   for (const stream of [child.stdout, child.stderr]) {
     stream.setEncoding("utf8").on("data", (text) => (said += text));

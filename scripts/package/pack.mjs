@@ -1,6 +1,6 @@
 // `npm run pack`: writes a tarball of each published package into dist/. `npm install FILE`
 // installs it anywhere. `--skip-build` packs the build as it is, for tests that share it.
-import { mkdirSync, mkdtempSync, readdirSync, rmSync } from "node:fs";
+import { copyFileSync, mkdirSync, mkdtempSync, readdirSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, relative } from "node:path";
 import { parseArgs } from "node:util";
@@ -27,7 +27,9 @@ for (const { manifest } of publicPackages()) {
   const folder = join(temporary, "alone", name);
   const version = writeStandalone(name, join(folder, "package"), temporary);
   const tarball = join(values.out, `${name.slice(1).replace("/", "-")}-${version}.tgz`);
-  runTool("tar", ["-czf", tarball, "-C", folder, "package"]);
+  // The tar of Git for Windows would take the drive of an absolute path for a host.
+  runTool("tar", ["-czf", "package.tgz", "package"], { cwd: folder });
+  copyFileSync(join(folder, "package.tgz"), tarball);
   console.log(relative(process.cwd(), tarball));
 }
 rmSync(temporary, { recursive: true });

@@ -10,9 +10,9 @@ import {
   readFileSync,
   writeFileSync,
 } from "node:fs";
-import { join } from "node:path";
+import { join, relative } from "node:path";
 
-import { publicPackages, root, runTool } from "../lib.mjs";
+import { publicPackages, root, runTool, withSlashes } from "../lib.mjs";
 
 /**
  * A program shares clients and errors with these, and npm never merges a bundled copy of the SDK
@@ -61,7 +61,9 @@ function copyPacked({ dir, manifest: { name } }, target, cache) {
     runTool("pnpm", ["pack", "--pack-destination", tarballs], { cwd: join(root, dir) });
     mkdirSync(unpacked, { recursive: true });
     const tarball = join(tarballs, readdirSync(tarballs)[0] ?? "");
-    runTool("tar", ["-xzf", tarball, "-C", unpacked, "--strip-components=1"]);
+    // The tar of Git for Windows would take the drive of an absolute path for a host.
+    const archive = withSlashes(relative(unpacked, tarball));
+    runTool("tar", ["-xzf", archive, "--strip-components=1"], { cwd: unpacked });
   }
   cpSync(unpacked, target, { recursive: true });
   return JSON.parse(readFileSync(join(target, "package.json"), "utf8"));

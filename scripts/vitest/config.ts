@@ -1,5 +1,5 @@
 import { existsSync, readFileSync } from "node:fs";
-import { join, relative } from "node:path";
+import { join, relative, sep } from "node:path";
 
 import { defineConfig, type ViteUserConfig } from "vitest/config";
 
@@ -12,6 +12,11 @@ const ROOT = join(import.meta.dirname, "../..");
  * That does not suit these: they have `imports`, or their tests reload another package.
  */
 const ON_SOURCE = new Set(["packages/keyv", "packages/protocol", "packages/sdk"]);
+
+/** A relative path as in globs: with `/`, on Windows too. */
+function between(from: string, to: string): string {
+  return relative(from, to).replaceAll(sep, "/");
+}
 
 /**
  * The vitest configuration of all packages.
@@ -36,9 +41,9 @@ export function packageTests(
   const usesProperties = readFileSync(join(dir, "package.json"), "utf8").includes('"fast-check"');
   const seed = usesProperties ? [join(import.meta.dirname, "seed.ts")] : [];
   const usesBuilds =
-    process.env["VC_TEST_BUILDS"] !== undefined && !ON_SOURCE.has(relative(ROOT, dir));
+    process.env["VC_TEST_BUILDS"] !== undefined && !ON_SOURCE.has(between(ROOT, dir));
   const source = usesBuilds ? [] : ["@vclock/source"];
-  const fullOnly = FULL_ONLY.map((file) => relative(dir, join(ROOT, file))).filter(
+  const fullOnly = FULL_ONLY.map((file) => between(dir, join(ROOT, file))).filter(
     (file) => !file.startsWith(".."),
   );
   const isFull = process.env["FULL"] !== undefined;

@@ -127,7 +127,7 @@ const bundle = await rolldown({
   // Servers run in their own processes, oclif reads the installed packages, only one command makes
   // certificates, and none uses a WebSocket.
   external: [
-    /^@vclock\/server(?!\/access|\/internal\/origins)/,
+    /^@vclock\/server(?!\/access|\/internal\/(?:origins|rename))/,
     /^@vclock\/dev\/internal$/,
     "@oclif/core/execute",
     "@peculiar/x509",

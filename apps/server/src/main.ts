@@ -110,6 +110,11 @@ function stopOnSignals(server: Server, stopMsMax: number, opened: OpenLog): void
   process.on("SIGINT", stop);
   // A server with an IPC channel stops when its parent process ends.
   if (process.send === undefined) return;
+  // Windows has no signal that asks a process to stop. Ctrl-C there reaches the parent and this
+  // process, so the message that follows must not count as a second signal.
+  process.on("message", (message: { readonly type?: unknown } | null) => {
+    if (message?.type === "stop" && first === undefined) stop("the parent's request to stop");
+  });
   if (process.connected) process.once("disconnect", () => stop("the parent's end"));
   else stop("the parent's end");
 }

@@ -1,8 +1,10 @@
 /** Creates files and directories that survive a crash of the machine. */
 import { randomBytes } from "node:crypto";
 import { constants, existsSync } from "node:fs";
-import { copyFile, link, mkdir, open, readdir, rename, unlink } from "node:fs/promises";
-import { dirname, join } from "node:path";
+import { copyFile, link, mkdir, open, readdir, unlink } from "node:fs/promises";
+import { dirname, join, resolve } from "node:path";
+
+import { renameWhenFree } from "./rename.js";
 
 /**
  * Whether a write with O_DSYNC survives a power failure. On macOS, it can stay in the drive's
@@ -18,17 +20,33 @@ const OWNER_ONLY_FILE = 0o600;
 
 /** Creates a directory and its parents, for their owner alone, and makes their names durable. */
 export async function makeDirectory(directory: string): Promise<void> {
-  const firstMade = await mkdir(directory, { recursive: true, mode: OWNER_ONLY_DIRECTORY });
-  if (firstMade === undefined) return;
-  for (let made = directory; made !== dirname(firstMade); made = dirname(made)) {
-    await syncDirectory(dirname(made));
-  }
+  const missing = missingDirectories(resolve(directory));
+  // `mkdir` returns the first directory that it made, but on Windows in another spelling.
+  await mkdir(directory, { recursive: true, mode: OWNER_ONLY_DIRECTORY });
+  for (const made of missing) await syncDirectory(dirname(made));
+}
+
+/** The directory and its parents, as far as they do not exist. */
+function missingDirectories(path: string): string[] {
+  const parent = dirname(path);
+  return parent === path || existsSync(path) ? [] : [path, ...missingDirectories(parent)];
 }
 
 /** Makes the names in a directory durable. Does nothing on Windows, which has no such operation. */
 export async function syncDirectory(directory: string): Promise<void> {
   if (process.platform === "win32") return;
   const handle = await open(directory, constants.O_RDONLY);
+  try {
+    await handle.sync();
+  } finally {
+    await handle.close();
+  }
+}
+
+/** Makes the content of a file durable. */
+export async function syncFile(path: string): Promise<void> {
+  // Windows syncs only through a handle that may write.
+  const handle = await open(path, process.platform === "win32" ? "r+" : "r");
   try {
     await handle.sync();
   } finally {
@@ -43,7 +61,7 @@ export async function replaceFile(
   content: string | Uint8Array,
 ): Promise<void> {
   await viaTemporary(directory, name, content, (temporary) =>
-    rename(temporary, join(directory, name)),
+    renameWhenFree(temporary, join(directory, name)),
   );
 }
 

@@ -3,9 +3,20 @@
  *
  * The kernel releases LMDB's own locks as soon as the process closes any descriptor of `lock.mdb`,
  * as copying the directory does. This lock is on the directory, belongs to one descriptor, and is
- * released when the process ends. On Windows, LMDB's locks behave like this.
+ * released when the process ends.
+ *
+ * Windows cannot lock a directory. There, it counts as held while any process has `lock.mdb` open.
+ * If two processes start at the same moment, LMDB's own locks decide.
  */
-import { closeSync, existsSync, openSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import {
+  closeSync,
+  constants,
+  existsSync,
+  openSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from "node:fs";
 import { join } from "node:path";
 
 import { tryLock } from "./native.js";
@@ -15,6 +26,12 @@ import { tryLock } from "./native.js";
  * is not the lock.
  */
 export const HOLDER_FILE = "vclock-store.pid";
+
+/** LMDB's own locks. It has this file open as long as the store. */
+export const LOCK_FILE = "lock.mdb";
+
+/** libuv's `UV_FS_O_EXLOCK`, which Node passes on but does not export. */
+const UNSHARED_ON_WINDOWS = 0x1000_0000;
 
 export class Hold {
   readonly #path: string;
@@ -28,7 +45,10 @@ export class Hold {
 
   /** @returns `undefined` when the directory is held already, by whatever process */
   static take(directory: string): Hold | undefined {
-    if (process.platform === "win32") return new Hold(directory, undefined);
+    if (process.platform === "win32")
+      return isOpenOnWindows(join(directory, LOCK_FILE))
+        ? undefined
+        : new Hold(directory, undefined);
     const descriptor = openSync(directory, "r");
     if (tryLock(descriptor)) return new Hold(directory, descriptor);
     closeSync(descriptor);
@@ -46,7 +66,6 @@ export class Hold {
 
   /** Writes the pid file. A failure, such as a full disk, is ignored. */
   sign(): void {
-    if (this.#descriptor === undefined) return;
     this.#isSigned = true;
     try {
       writeFileSync(this.#path, `${process.pid}\n`, { mode: 0o600 });
@@ -54,18 +73,24 @@ export class Hold {
   }
 
   release(): void {
-    if (this.#descriptor === undefined) return;
     // Only asking whether a store is open changes nothing: it may be a backup.
     if (this.#isSigned) rmSync(this.#path, { force: true });
-    closeSync(this.#descriptor);
+    this.#isSigned = false;
+    if (this.#descriptor !== undefined) closeSync(this.#descriptor);
     this.#descriptor = undefined;
   }
 }
 
-/**
- * Whether a process has the store in a directory open. On Windows, this is unknown, and the answer
- * is no.
- */
+function isOpenOnWindows(path: string): boolean {
+  try {
+    closeSync(openSync(path, constants.O_RDONLY | UNSHARED_ON_WINDOWS));
+    return false;
+  } catch (error) {
+    return (error as NodeJS.ErrnoException).code === "EBUSY";
+  }
+}
+
+/** Whether a process has the store in a directory open. */
 export function isStoreOpen(directory: string): boolean {
   if (!existsSync(directory)) return false;
   const hold = Hold.take(directory);

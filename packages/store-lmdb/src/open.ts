@@ -20,7 +20,7 @@ import {
   syncDirectory,
   trySpace,
 } from "./files.js";
-import { Hold } from "./hold.js";
+import { Hold, LOCK_FILE } from "./hold.js";
 import { Journal } from "./journal/journal.js";
 import { SEGMENT_FILES } from "./journal/segment.js";
 import { parseState } from "./journal/state.js";
@@ -29,7 +29,7 @@ import { MARKER_FILE, formatMarker, makeMarker, writeMarker, type Marker } from 
 import { canMap } from "./native.js";
 import { Room, isFull } from "./room.js";
 import { Sealer } from "./seal.js";
-import { DATA_FILE, LOCK_FILE, damagedData, markerIn, survey, type Survey } from "./survey.js";
+import { DATA_FILE, damagedData, markerIn, survey, type Survey } from "./survey.js";
 import { Tree } from "./tree.js";
 
 export interface LmdbStoreOptions {

@@ -91,22 +91,20 @@ export const COMMIT_ENTRIES_MIN = 8;
 const MDB_MAP_FULL = -30792;
 const { ENOSPC, EDQUOT, EFBIG } = constants.errno;
 
-/** The `code` of an error is a number in lmdb, and a name in Node. */
-const FULL_CODES: ReadonlySet<unknown> = new Set([
-  ENOSPC,
-  EDQUOT,
-  EFBIG,
-  MDB_MAP_FULL,
-  "ENOSPC",
-  "EDQUOT",
-  "EFBIG",
-]);
+/** ERROR_HANDLE_DISK_FULL, ERROR_DISK_FULL and ERROR_DISK_QUOTA_EXCEEDED. Windows has no EDQUOT. */
+const FULL_ON_WINDOWS = [39, 112, 1295];
+
+/** The `code` of an error is the system's number in lmdb, and a name in Node. */
+function fullCodes(): readonly unknown[] {
+  const numbers = process.platform === "win32" ? FULL_ON_WINDOWS : [ENOSPC, EDQUOT, EFBIG];
+  return [...numbers, MDB_MAP_FULL, "ENOSPC", "EDQUOT", "EFBIG"];
+}
 
 /** Whether an error of lmdb or of Node's file system says that there is no room. */
 export function isFull(error: unknown): boolean {
   const { code, errno } = (error ?? {}) as { code?: unknown; errno?: number };
   // Node has no name for EDQUOT, and gives only its negated number.
-  return FULL_CODES.has(code) || errno === -EDQUOT;
+  return fullCodes().includes(code) || errno === -EDQUOT;
 }
 
 /** There is no room; the message says where. */

@@ -5,14 +5,13 @@ import { join } from "node:path";
 import { checkHeaders, lookAtFile } from "./check-file.js";
 import { DirectoryDamagedError, DirectoryForeignError } from "./errors.js";
 import { isTemporary } from "./files.js";
-import { HOLDER_FILE } from "./hold.js";
+import { HOLDER_FILE, LOCK_FILE } from "./hold.js";
 import { SEGMENT_FILES } from "./journal/segment.js";
 import { MARKER_FILE, parseMarker, readMarker, type Marker } from "./marker.js";
 import { unseal } from "./seal.js";
 import { MARKER_KEY } from "./environment.js";
 
 export const DATA_FILE = "data.mdb";
-export const LOCK_FILE = "lock.mdb";
 
 const OWN_FILES: ReadonlySet<string> = new Set([
   DATA_FILE,
@@ -23,7 +22,12 @@ const OWN_FILES: ReadonlySet<string> = new Set([
 ]);
 
 /** Files that do not make a directory foreign. */
-const HARMLESS_FILES: ReadonlySet<string> = new Set(["lost+found", ".DS_Store"]);
+const HARMLESS_FILES: ReadonlySet<string> = new Set([
+  "lost+found",
+  ".DS_Store",
+  "desktop.ini",
+  "Thumbs.db",
+]);
 
 /**
  * - `empty`: there is no store, and room for one

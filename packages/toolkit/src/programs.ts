@@ -1,9 +1,10 @@
 /** Programs that are installed on this machine, such as database servers. */
 import { spawnSync } from "node:child_process";
 import { existsSync } from "node:fs";
+import { delimiter } from "node:path";
 
 /** Servers are often installed in folders outside the PATH of users. */
-export const PATH: string = `${process.env["PATH"]}:/usr/sbin:/usr/local/sbin`;
+export const PATH: string = [process.env["PATH"], "/usr/sbin", "/usr/local/sbin"].join(delimiter);
 
 /** `setpriv` makes the system kill a program when this process dies. */
 const SETPRIV = "/usr/bin/setpriv";

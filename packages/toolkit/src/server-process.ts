@@ -101,7 +101,7 @@ export class ServerProcess {
       stdio: ["ignore", "pipe", file ?? "pipe", "ipc"],
       env: { ...process.env, ...env },
       // In a process group of its own, so that Ctrl-C reaches only this process, which then ends
-      // its servers in order.
+      // its servers in order. On Windows, that would take them off the console instead.
       detached: !IS_WINDOWS,
     });
     if (file !== undefined) closeSync(file);
@@ -200,12 +200,13 @@ export class ServerProcess {
 
   /**
    * Sends a signal that ends the process, and does not wait. A paused process is resumed, so that
-   * it notices.
+   * it notices. On Windows, any signal kills, so a server is asked to stop with a message.
    */
   signal(signal: "SIGINT" | "SIGTERM" | "SIGKILL"): void {
     this.#isExpectedToEnd = true;
     if (this.exit !== undefined) return;
-    this.#child.kill(signal);
+    if (IS_WINDOWS && signal !== "SIGKILL") this.send({ type: "stop" });
+    else this.#child.kill(signal);
     if (!IS_WINDOWS) this.resume();
   }
 

@@ -1,9 +1,11 @@
 /** Runs the command after `vc dev --`, in the same terminal. */
-import { spawn } from "node:child_process";
+import { type ChildProcess, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { constants } from "node:os";
 
 import type { Endpoints } from "@vclock/dev/internal/project";
+// On Windows, the commands of npm packages are batch files, which Node's `spawn` does not run.
+import spawn from "cross-spawn";
 
 import { UsageError } from "../cli/errors.js";
 import type { stopSignals } from "../serve/stop-signals.js";
@@ -26,12 +28,9 @@ export async function runApp(
   { stop, hurry }: ReturnType<typeof stopSignals>,
 ): Promise<number> {
   const env = { ...process.env, ...pageVariables(endpoints), ...backendVariables(endpoints) };
-  // On Windows, the commands of npm packages are batch files, which need a shell.
-  const shell = process.platform === "win32";
-  const words = shell ? args.map((word) => `"${word.replaceAll('"', '""')}"`) : args;
-  const child = spawn(program, words, { env, stdio: "inherit", shell });
-  stop.addEventListener("abort", () => setTimeout(() => child.kill(), GRACE_MS).unref());
-  hurry.addEventListener("abort", () => child.kill("SIGKILL"));
+  const child = spawn(program, args, { env, stdio: "inherit" });
+  stop.addEventListener("abort", () => setTimeout(() => end(child, "SIGTERM"), GRACE_MS).unref());
+  hurry.addEventListener("abort", () => end(child, "SIGKILL"));
   try {
     const [code, signal] = (await once(child, "exit")) as [number | null, NodeJS.Signals];
     return code ?? 128 + constants.signals[signal];
@@ -43,4 +42,11 @@ export async function runApp(
       { cause },
     );
   }
+}
+
+function end(child: ChildProcess, signal: NodeJS.Signals): void {
+  // A batch file runs in cmd.exe. Killing only that would leave the app running, with its port.
+  if (process.platform === "win32" && child.exitCode === null)
+    spawnSync("taskkill", ["/pid", String(child.pid), "/t", "/f"]);
+  child.kill(signal);
 }

@@ -12,7 +12,6 @@ import {
   openSync,
   readlinkSync,
   realpathSync,
-  renameSync,
   rmSync,
   statSync,
   writeFileSync,
@@ -20,6 +19,7 @@ import {
 import { dirname, resolve } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 
+import { isInUse, renameWhenFreeSync } from "@vclock/server/internal/rename";
 import { statAny } from "@vclock/toolkit/stat";
 import { shellWord } from "@vclock/toolkit/text";
 
@@ -92,7 +92,7 @@ export class NextFile {
   replace(): void {
     const file = this.#open();
     try {
-      renameSync(this.#temporary, this.#path);
+      renameWhenFreeSync(this.#temporary, this.#path);
     } catch (error) {
       throw cannotWrite(this.#path, error);
     }
@@ -173,10 +173,15 @@ const REASONS: Readonly<Record<string, readonly [string, string]>> = {
   EPERM: ["you cannot keep its owner", "Run the command as the owner of the file."],
   EROFS: ["the disk is read-only", "Change the original, and copy it here."],
 };
+const IN_USE = [
+  "it is read-only, or another program has it open",
+  "Close it there, and try again.",
+];
 
 function cannotWrite(path: string, error: unknown): ConfigError {
   const message = error instanceof Error ? error.message : String(error);
-  const [reason, hint] = REASONS[codeOf(error)] ?? [message, "The file is as it was."];
+  const known = isInUse(error) ? IN_USE : REASONS[codeOf(error)];
+  const [reason, hint] = known ?? [message, "The file is as it was."];
   return new ConfigError(`${path} cannot be written: ${reason}.`, hint, { cause: error });
 }
 

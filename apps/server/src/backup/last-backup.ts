@@ -2,8 +2,9 @@
  * When a backup of this server was last saved. `vc backup` reports that, because a copy that was
  * sent completely can still fail to reach its disk.
  */
-import { readFileSync, renameSync, writeFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { renameWhenFreeSync } from "@vclock/store-lmdb/internal/rename";
 import type { Settings } from "../config/options.js";
 import { messageOf } from "../errors/errors.js";
 import { LAST_BACKUP } from "../incarnation/data-dir.js";
@@ -29,7 +30,7 @@ export class LastBackup {
     this.#atMs = now.getTime();
     try {
       writeFileSync(`${this.#path}.next`, `${now.toISOString()}\n`, { mode: 0o600 });
-      renameSync(`${this.#path}.next`, this.#path);
+      renameWhenFreeSync(`${this.#path}.next`, this.#path);
     } catch (error) {
       const message = `a restart will forget the time of this backup: ${messageOf(error)}`;
       this.#log.warn({ event: "backup-time-not-stored", err: error }, message);

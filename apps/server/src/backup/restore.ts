@@ -3,17 +3,7 @@
  * name. If it is interrupted, it can be repeated.
  */
 import { existsSync, realpathSync, statSync } from "node:fs";
-import {
-  chmod,
-  copyFile,
-  lstat,
-  mkdir,
-  open,
-  readdir,
-  rename,
-  rm,
-  writeFile,
-} from "node:fs/promises";
+import { chmod, copyFile, lstat, mkdir, readdir, rm, writeFile } from "node:fs/promises";
 import { dirname, join, resolve } from "node:path";
 import type { Store } from "@vclock/replica";
 import {
@@ -22,6 +12,8 @@ import {
   openLmdbStore,
   StoreDirectoryError,
 } from "@vclock/store-lmdb";
+import { syncDirectory, syncFile } from "@vclock/store-lmdb/internal";
+import { renameWhenFree } from "@vclock/store-lmdb/internal/rename";
 import {
   followLink,
   listSetAside,
@@ -124,11 +116,11 @@ export async function restoreData(
         await prepareStore(followLink(from), markers, ownerOf(to ?? (await latestOf(from))));
       }
     }
-    await rename(copied, place);
+    await renameWhenFree(copied, place);
   } finally {
     await rm(copied, { recursive: true, force: true });
   }
-  await sync(dirname(place));
+  await syncDirectory(dirname(place));
   for (const directory of all) await finishReplacing(directory);
   report({ type: "restored", to: dataDir, ...(membership && { membership }) });
 }
@@ -241,18 +233,10 @@ async function prepareStore(
   }
   for (const marker of markers) await writeFile(join(directory, marker), "");
   const files = (await readdir(directory)).map((name) => join(directory, name));
-  for (const path of [...files, directory]) {
+  for (const path of files) {
     await giveTo(owner, path);
-    await sync(path);
+    await syncFile(path);
   }
-}
-
-async function sync(path: string): Promise<void> {
-  if (process.platform === "win32") return;
-  const handle = await open(path, "r");
-  try {
-    await handle.sync();
-  } finally {
-    await handle.close();
-  }
+  await giveTo(owner, directory);
+  await syncDirectory(directory);
 }

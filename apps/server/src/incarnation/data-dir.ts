@@ -1,10 +1,11 @@
 /** The data directory of a server, and its replacement by a new one. */
 import { existsSync, lstatSync, readlinkSync, realpathSync, rmSync, writeFileSync } from "node:fs";
-import { mkdir, readdir, rename } from "node:fs/promises";
+import { mkdir, readdir } from "node:fs/promises";
 import { basename, dirname, join, resolve } from "node:path";
 import { MemoryStore, StoreFullError, type Store } from "@vclock/replica";
 import { openLmdbStore, StoreDirectoryError, type LostBatch } from "@vclock/store-lmdb";
 import { isFull } from "@vclock/store-lmdb/internal";
+import { renameWhenFree } from "@vclock/store-lmdb/internal/rename";
 import { codeOf, DataDirectoryError, InvalidOptionsError, messageOf } from "../errors/errors.js";
 
 const SET_ASIDE = ".set-aside-";
@@ -87,7 +88,7 @@ export async function setAside(dataDir: string, now: Date): Promise<string> {
   // No colons: not every file system takes them.
   const target = `${place}${SET_ASIDE}${now.toISOString().replaceAll(":", "-")}`;
   try {
-    await rename(place, target);
+    await renameWhenFree(place, target);
   } catch (cause) {
     throw new DataDirectoryError(`cannot move ${place} away: ${messageOf(cause)}`, {
       cause,

@@ -3,13 +3,14 @@
  * saved, and the logs have everything since then.
  */
 import { hasPart } from "@vclock/protocol/internal";
-import { rename, rm } from "node:fs/promises";
+import { rm } from "node:fs/promises";
 import type { VersionVector } from "@vclock/clock";
 import { SnapshotGoneError } from "@vclock/nats";
 import type { Batch } from "@vclock/replica";
 import { inspectCut, inspectIdentity } from "@vclock/replica/inspect";
 import { StoreFiller, storeRecords } from "@vclock/replica/internal";
 import { type PartRange, storedParts } from "@vclock/replica/site";
+import { renameWhenFree } from "@vclock/store-lmdb/internal/rename";
 import { SiteFailedError } from "../errors/errors.js";
 import {
   followLink,
@@ -177,7 +178,7 @@ async function fill(
   await present.close();
   if (isEmpty) await rm(place, { recursive: true });
   else await setAside(place, new Date());
-  await rename(place + FILLING, place);
+  await renameWhenFree(place + FILLING, place);
   return openStore(dataDir, config.holdFormat);
 }
 

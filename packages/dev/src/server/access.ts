@@ -1,6 +1,6 @@
 /** The access file of a development server, and the tokens of its demo users. */
 import { createPrivateKey, createPublicKey } from "node:crypto";
-import { readFileSync, renameSync, writeFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import {
   type AccessDocument,
@@ -9,6 +9,7 @@ import {
   parseAccess,
   type WriteRule,
 } from "@vclock/server/access";
+import { renameWhenFreeSync } from "@vclock/server/internal/rename";
 import { decodeFile } from "@vclock/trace";
 import { SignJWT } from "jose";
 import { DevError } from "../errors.js";
@@ -78,7 +79,7 @@ export function writeAccess(folder: string, access: AccessDocument, secrets: Sec
 export function replaceFile(path: string, text: string): void {
   const temporary = `${path}.${process.pid}`;
   writeFileSync(temporary, text, { mode: 0o600 });
-  renameSync(temporary, path);
+  renameWhenFreeSync(temporary, path);
 }
 
 /** @throws DevError unless a token can have this subject */

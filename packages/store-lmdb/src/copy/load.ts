@@ -1,20 +1,21 @@
 /** Makes a store from a copy. */
 import { existsSync } from "node:fs";
-import { open, rename, rm } from "node:fs/promises";
+import { open, rm } from "node:fs/promises";
 import { dirname, join, resolve } from "node:path";
 
 import type { Batch } from "@vclock/replica";
 
 import { DirectoryForeignError, DirectoryHeldError } from "../errors.js";
 import { makeDirectory, syncDirectory } from "../files.js";
-import { Hold } from "../hold.js";
+import { Hold, LOCK_FILE } from "../hold.js";
 import { keyText } from "../journal/key-order.js";
 import { SEGMENT_FILES } from "../journal/segment.js";
 import type { LmdbStore } from "../lmdb-store.js";
 import { readMarker, withVersion, writeMarker } from "../marker.js";
 import { openLmdbStore } from "../open.js";
 import { readMetas } from "../pages.js";
-import { DATA_FILE, LOCK_FILE } from "../survey.js";
+import { renameWhenFree } from "../rename.js";
+import { DATA_FILE } from "../survey.js";
 import { readCopy } from "./format.js";
 
 /** Added to the name of a directory until its store is complete. */
@@ -83,7 +84,7 @@ async function build(
     await trim(join(building, DATA_FILE));
     await finish?.(building);
     await syncDirectory(building);
-    await rename(building, target);
+    await renameWhenFree(building, target);
   } catch (error) {
     if (!(error instanceof DirectoryHeldError))
       await rm(building, { recursive: true, force: true });

@@ -2,8 +2,9 @@
  * The fetched keys of all issuers, in a file of the data folder, so that users can sign in after a
  * restart while their issuer is down. It is only a cache: a file that cannot be read is ignored.
  */
-import { existsSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { renameWhenFreeSync } from "@vclock/store-lmdb/internal/rename";
 import { ISSUER_KEYS, PROTECTED } from "../../incarnation/data-dir.js";
 import { KeySet } from "./key-set.js";
 import type { RemoteParts } from "./remote-keys.js";
@@ -43,7 +44,7 @@ export function saveKeys(
   const path = join(dataDir, ISSUER_KEYS);
   try {
     writeFileSync(`${path}.next`, JSON.stringify(saved), { mode: 0o600 });
-    renameSync(`${path}.next`, path);
+    renameWhenFreeSync(`${path}.next`, path);
     return true;
   } catch (error) {
     // The former file may have a key that was withdrawn.
