@@ -43,6 +43,7 @@ const pages = [
   "conflicts",
   "scripts",
   "tables",
+  "table-formats",
 ];
 const blocks = pages.flatMap((page) =>
   [...runbooksOf(readGuide(`services/${page}.md`))].flatMap(([title, all]) =>

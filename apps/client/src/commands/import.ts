@@ -9,9 +9,10 @@ import { examples, EXIT, REQUEST_EXITS } from "../cli/about.js";
 import { VcCommand, type RequestScope } from "../base/command.js";
 import { ExitCode, FileError, interrupted, RequestFailedError } from "../cli/errors.js";
 import { sentence, toCliError } from "../base/failure.js";
-import { clientFlags, requiredArg, toggle } from "../base/flags.js";
+import { clientFlags, option, requiredArg, toggle } from "../base/flags.js";
 import { linesOf } from "../cli/hint.js";
 import { standardInput } from "../keys/input.js";
+import { checkEncoding, inUtf8 } from "../import/formats/encoding.js";
 import { importReport } from "../import/report.js";
 import type { Existing, Importer, ImporterOptions } from "../import/importer.js";
 import { tableFlags, type TableOptions, tableOptionsOf } from "../import/tables/options.js";
@@ -68,6 +69,7 @@ export default class Import extends VcCommand {
     members: toggle("also import the members and links of spaces that exist", {
       exclusive: ["records"],
     }),
+    encoding: option("NAME", "of a file that is not UTF-8 or UTF-16, such as windows-1252"),
     ...tableFlags,
   };
 
@@ -77,7 +79,7 @@ export default class Import extends VcCommand {
     const { args, flags } = await this.parse(Import);
     const existing = flags.existing as Existing;
     const table = tableOptionsOf(flags);
-    const source = openSource(args.file);
+    const source = { ...openSource(args.file), encoding: checkEncoding(flags.encoding) };
     const startedAt = performance.now();
     if (table !== undefined) {
       const { tableReport } = await import("../import/tables/report.js");
@@ -182,7 +184,12 @@ export default class Import extends VcCommand {
  *
  * @throws FileError
  */
-async function* counted(
+function counted(source: Source, report: (part: string) => void): AsyncIterable<Uint8Array> {
+  const chunks = chunksOf(source, report);
+  return source.encoding === undefined ? chunks : inUtf8(chunks, source.encoding);
+}
+
+async function* chunksOf(
   { open, name, size }: Source,
   report: (part: string) => void,
 ): AsyncGenerator<Uint8Array, void> {
@@ -201,6 +208,7 @@ async function* counted(
 interface Source {
   readonly name: string;
   readonly open: () => AsyncIterable<unknown>;
+  readonly encoding?: string | undefined;
   /** Unknown for a pipe. */
   readonly size: number | undefined;
   /** Closes the input, because an open pipe would keep the process alive. */

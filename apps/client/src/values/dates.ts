@@ -10,17 +10,47 @@ const MONTH = "(?:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)[a-z]*";
  * Captures the day.
  */
 const DAY = new RegExp(
-  String.raw`^(?:\d{4}[-/]\d\d?[-/](\d\d?)|(?:[a-z]+,? )?(?:(\d\d?)[ -]${MONTH}|${MONTH} (\d\d?)),?[ -]\d{4})(?!\d)`,
+  String.raw`^(?:\d{4}[-/.]\d\d?[-/.](\d\d?)|(?:[a-z]+,? )?(?:(\d\d?)[ -]${MONTH}|${MONTH} (\d\d?)),?[ -]\d{4})(?!\d)`,
   "i",
 );
+const ISO_DAY = /^\d{4}-\d\d-\d\d$/;
+/** `31.12.2031` or `12/31/2031` */
+const YEAR_LAST = /^(\d\d?)[-/.] ?(\d\d?)[-/.] ?(\d{4})(?!\d)/;
 
-/** Milliseconds since 1970. `undefined`: it is no date, or has more than one meaning. */
-export function parseDate(text: unknown): number | undefined {
+/** Whether the day or the month comes first in a date that ends with its year. */
+export type DateOrder = "dmy" | "mdy";
+
+/**
+ * Milliseconds since 1970. A day without a time is midnight UTC, however it is spelt.
+ *
+ * @param order needed for a date such as 01.02.2031
+ * @returns `undefined` if it is no date, or has more than one meaning
+ */
+export function parseDate(text: unknown, order?: DateOrder): number | undefined {
   if (typeof text !== "string" || text.length > CHARACTERS_MAX) return undefined;
+  const trimmed = text.trim();
+  if (!YEAR_LAST.test(trimmed)) return parseUnambiguous(trimmed);
+  if (order !== undefined)
+    return parseUnambiguous(trimmed.replace(YEAR_LAST, order === "dmy" ? "$3/$2/$1" : "$3/$1/$2"));
+  const meanings = new Set([parseDate(text, "dmy"), parseDate(text, "mdy")]);
+  meanings.delete(undefined);
+  return meanings.size === 1 ? [...meanings][0] : undefined;
+}
+
+/** The order that a date shows, because it exists in only one of them. */
+export function orderOfDate(text: string): DateOrder | undefined {
+  if (!YEAR_LAST.test(text.trim())) return undefined;
+  const orders = (["dmy", "mdy"] as const).filter((order) => parseDate(text, order) !== undefined);
+  return orders.length === 1 ? orders[0] : undefined;
+}
+
+function parseUnambiguous(text: string): number | undefined {
   const date = new Date(text);
   if (Number.isNaN(date.getTime())) return undefined;
   if (date.toISOString() === text) return date.getTime();
-  const [start, ...days] = DAY.exec(text.trim()) ?? [];
-  const exists = new Date(`${start} UTC`).getUTCDate() === Number(days.join(""));
-  return exists ? date.getTime() : undefined;
+  const [start, ...days] = DAY.exec(text) ?? [];
+  const midnight = new Date(`${start} UTC`);
+  if (midnight.getUTCDate() !== Number(days.join(""))) return undefined;
+  // JavaScript takes a day as local, unless it is in the form of ISO 8601.
+  return start === text && !ISO_DAY.test(text) ? midnight.getTime() : date.getTime();
 }

@@ -1,6 +1,7 @@
 /**
- * The rows of a CSV file (RFC 4180), also with semicolons or tabs, and with line ends of any
- * system.
+ * The rows of a CSV file (RFC 4180), also with other separators, and with line ends of any system.
+ *
+ * @see docs/internals/decisions/0008-dependencies.md for why this is not a library
  */
 import { invalidLine, type Located } from "./record.js";
 
@@ -9,18 +10,38 @@ export interface Row extends Located<readonly string[]> {
   readonly isQuoted: readonly boolean[];
 }
 
-export type Separator = "," | ";" | "\t";
+/** One character. */
+export type Separator = string;
 export const SEPARATORS: readonly Separator[] = [",", ";", "\t"];
 
-const FIELD_END: Readonly<Record<Separator, RegExp>> = {
-  ",": /[,\r\n]/g,
-  ";": /[;\r\n]/g,
-  "\t": /[\t\r\n]/g,
+export interface Dialect {
+  /** Whether spaces after a separator are not part of the next field: `a, "b"` */
+  readonly isSpaced?: boolean;
+  /** Whether a backslash escapes the next character, and `\N` is an empty field. */
+  readonly hasEscapes?: boolean;
+  /** Whether quotes are ordinary characters, as in the text format of PostgreSQL. */
+  readonly isUnquoted?: boolean;
+  readonly rowCharactersMax?: number;
+}
+
+const ESCAPES: Readonly<Record<string, string>> = {
+  0: "\0",
+  b: "\b",
+  f: "\f",
+  n: "\n",
+  r: "\r",
+  t: "\t",
+  v: "\v",
+  Z: "\u001a",
 };
 const LINE_END = /\r\n?|\n/g;
 const ROW_CHARACTERS_MAX = 64 << 20;
+/** Even an empty cell takes memory. */
+const ROW_CELLS_MAX = 100_000;
 const QUOTES_HINT =
   'Add the second quote. If a text starts with a quote, write that one twice, within quotes:  """Yes"" is an answer"';
+export const ESCAPES_HINT =
+  "If a backslash escapes the next character, as in files of PostgreSQL, MySQL and R, add:  --backslashes";
 
 /** Splits text that arrives in parts into rows. */
 export class RowReader {
@@ -31,12 +52,20 @@ export class RowReader {
    * time.
    */
   #retryLength = 0;
+  readonly separator: Separator;
+  readonly #dialect: Dialect;
+  /** These two also match a backslash, if it is an escape. */
+  readonly #endOfField: RegExp;
+  readonly #quote: RegExp;
 
-  /** @param isSpaced whether spaces after a separator are not part of the next field: `a, "b"` */
-  constructor(
-    readonly separator: Separator,
-    readonly isSpaced: boolean = false,
-  ) {}
+  constructor(separator: Separator, dialect: Dialect = {}) {
+    this.separator = separator;
+    this.#dialect = dialect;
+    const escape = dialect.hasEscapes ? String.raw`\\` : "";
+    const code = separator.charCodeAt(0).toString(16).padStart(4, "0");
+    this.#endOfField = new RegExp(`[${escape}\\u${code}\\r\\n]`, "g");
+    this.#quote = new RegExp(`[${escape}"]`, "g");
+  }
 
   /**
    * The rows that are complete.
@@ -57,8 +86,9 @@ export class RowReader {
       yield { content: row.fields, isQuoted: row.isQuoted, line };
     }
     this.#text = this.#text.slice(at);
-    this.#retryLength = Math.min(2 * this.#text.length, ROW_CHARACTERS_MAX);
-    if (this.#text.length > ROW_CHARACTERS_MAX) {
+    const { rowCharactersMax = ROW_CHARACTERS_MAX } = this.#dialect;
+    this.#retryLength = Math.min(2 * this.#text.length, rowCharactersMax);
+    if (this.#text.length > rowCharactersMax) {
       throw invalidLine(
         this.#line,
         "this row is too long, or a text in quotes has no end",
@@ -73,15 +103,21 @@ export class RowReader {
     isEnd: boolean,
   ): { fields: string[]; isQuoted: boolean[]; end: number } | undefined {
     const text = this.#text;
+    const { isSpaced, hasEscapes, isUnquoted = false } = this.#dialect;
     const fields: string[] = [];
     const isQuoted: boolean[] = [];
     for (let at = start; ; at += 1) {
-      while (this.isSpaced && text[at] === " ") at += 1;
-      const end = text[at] === '"' ? this.#quotedEnd(at, isEnd) : this.#fieldEnd(at, isEnd);
+      if (isSpaced) while (text[at] === " ") at += 1;
+      const hasQuotes = text[at] === '"' && !isUnquoted;
+      const end = hasQuotes ? this.#quotedEnd(at, isEnd) : this.#fieldEnd(at, isEnd);
       if (end === undefined) return undefined;
-      const field = text.slice(at, end);
-      fields.push(field.startsWith('"') ? field.slice(1, -1).replaceAll('""', '"') : field);
-      isQuoted.push(field.startsWith('"'));
+      const field = hasQuotes ? text.slice(at + 1, end - 1) : text.slice(at, end);
+      if (hasEscapes) fields.push(unescaped(field, hasQuotes));
+      else fields.push(hasQuotes ? field.replaceAll('""', '"') : field);
+      // A format without quotes has `\N` for no value, so its empty field is an empty string.
+      isQuoted.push(hasQuotes || (isUnquoted && field === ""));
+      if (fields.length > ROW_CELLS_MAX)
+        throw invalidLine(this.#line, "this row has too many cells");
       at = end;
       if (text[at] === this.separator) continue;
       if (text[at] !== "\r") return { fields, isQuoted, end: at + 1 };
@@ -92,15 +128,27 @@ export class RowReader {
   }
 
   #fieldEnd(at: number, isEnd: boolean): number | undefined {
-    const pattern = FIELD_END[this.separator];
-    pattern.lastIndex = at;
-    return pattern.exec(this.#text)?.index ?? (isEnd ? this.#text.length : undefined);
+    const end = this.#find(this.#endOfField, at);
+    if (end >= 0) return end;
+    return isEnd ? this.#text.length : undefined;
+  }
+
+  /** The index of the next match that is not escaped, or -1. */
+  #find(pattern: RegExp, from: number): number {
+    pattern.lastIndex = from;
+    while (pattern.test(this.#text)) {
+      const at = pattern.lastIndex - 1;
+      if (this.#text[at] !== "\\") return at;
+      pattern.lastIndex += 1;
+    }
+    return -1;
   }
 
   /** Returns the index after the closing quote of a field. */
   #quotedEnd(start: number, isEnd: boolean): number | undefined {
     const text = this.#text;
-    for (let at = text.indexOf('"', start + 1); at >= 0; at = text.indexOf('"', at + 2)) {
+    const quoteFrom = (from: number): number => this.#find(this.#quote, from);
+    for (let at = quoteFrom(start + 1); at >= 0; at = quoteFrom(at + 2)) {
       const next = text[at + 1];
       if (next === '"') continue;
       if (next === undefined && !isEnd) return undefined;
@@ -108,10 +156,38 @@ export class RowReader {
       throw invalidLine(
         this.#line,
         `after the quotes of ${JSON.stringify(text.slice(start + 1, Math.min(at, start + 41)))}, there is more text`,
-        'Write a quote within quotes twice:  "a 5"" pipe"',
+        text[at - 1] === "\\" ? ESCAPES_HINT : 'Write a quote within quotes twice:  "a 5"" pipe"',
       );
     }
     if (isEnd) throw invalidLine(this.#line, "a text in quotes has no end", QUOTES_HINT);
     return undefined;
   }
+}
+
+function unescaped(field: string, hasQuotes: boolean): string {
+  if (field === String.raw`\N` && !hasQuotes) return "";
+  return field.replaceAll(/\\(.)|""/gs, (found, next: string | undefined) => {
+    if (next !== undefined) return ESCAPES[next] ?? next;
+    return hasQuotes ? '"' : found;
+  });
+}
+
+/** The first rows of a file, up to one that cannot be read in this way. */
+export function sampleRows(
+  sample: string,
+  reader: RowReader,
+  isEnd: boolean,
+): { rows: Row[]; isInvalid: boolean } {
+  const rows: Row[] = [];
+  try {
+    for (const row of reader.add(sample, isEnd)) rows.push(row);
+  } catch {
+    // If this is the file's real separator, the full read reports the error.
+    return { rows, isInvalid: true };
+  }
+  return { rows, isInvalid: false };
+}
+
+export function filledCells({ content }: Row): string[] {
+  return content.filter((cell) => cell.trim() !== "");
 }

@@ -5,7 +5,7 @@
 import { escapeInLine, shorten } from "@vclock/toolkit/text";
 
 import { UsageError } from "../../cli/errors.js";
-import { RowReader, type Row, type Separator, SEPARATORS } from "./csv-rows.js";
+import { RowReader, type Row, sampleRows, type Separator, SEPARATORS } from "./csv-rows.js";
 import { parseDate } from "../../values/dates.js";
 import { parseExpires } from "./expires.js";
 import type { Notes } from "./notes.js";
@@ -172,7 +172,7 @@ function columnsOf({ content }: Row): Columns | undefined {
  */
 function readerFor(sample: string, isEnd: boolean): RowReader {
   const found = SEPARATORS.map((separator) => {
-    const { rows, isInvalid } = rowsOf(sample, separator, isEnd);
+    const { rows, isInvalid } = sampleRows(sample, new RowReader(separator), isEnd);
     const header = rows.find((row) => columnsOf(row) !== undefined);
     const isStated = header !== undefined || rows.some(isSeparatorLine);
     const pairs = rows.filter((row) => isPair(row) && !isSeparatorLine(row));
@@ -184,9 +184,7 @@ function readerFor(sample: string, isEnd: boolean): RowReader {
   if (stated.length === 0 && isEnv(sample)) {
     throw new UsageError("This looks like a .env file, which vc import does not read.", ENV_HINT);
   }
-  if (stated.length === 0 && JSON_AFTER_COMMENT.test(sample)) {
-    throw new UsageError("The file has a line of text above its JSON.", "Remove that line.");
-  }
+  if (stated.length === 0) checkNotJson(sample);
   const fitting = stated.length > 0 ? stated : mostBy(mostBy(found, "split"), "pairs");
   const [first, ...others] = fitting;
   if (first === undefined || first.split.length === 0) {
@@ -199,10 +197,13 @@ function readerFor(sample: string, isEnd: boolean): RowReader {
   }
   const { separator, header, pairs } = first;
   const texts = header?.content.slice(1) ?? pairs.map(({ content }) => content[1] ?? "");
-  return new RowReader(
-    separator,
-    texts.every((text) => text.startsWith(" ")),
-  );
+  return new RowReader(separator, { isSpaced: texts.every((text) => text.startsWith(" ")) });
+}
+
+/** @throws UsageError if the start of a file is a comment or a fence of Markdown, and then JSON */
+export function checkNotJson(sample: string): void {
+  if (JSON_AFTER_COMMENT.test(sample))
+    throw new UsageError("The file has a line of text above its JSON.", "Remove that line.");
 }
 
 /** Whether most lines are assignments. */
@@ -218,22 +219,6 @@ function mostBy<N extends string, T extends Readonly<Record<N, readonly unknown[
 ): readonly T[] {
   const most = Math.max(...all.map((each) => each[name].length));
   return all.filter((each) => each[name].length === most);
-}
-
-/** The first rows, up to one that cannot be read with this separator. */
-function rowsOf(
-  sample: string,
-  separator: Separator,
-  isEnd: boolean,
-): { rows: Row[]; isInvalid: boolean } {
-  const rows: Row[] = [];
-  try {
-    for (const row of new RowReader(separator).add(sample, isEnd)) rows.push(row);
-  } catch {
-    // If this is the file's real separator, the full read reports the error.
-    return { rows, isInvalid: true };
-  }
-  return { rows, isInvalid: false };
 }
 
 /**

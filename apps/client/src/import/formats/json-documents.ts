@@ -26,13 +26,15 @@ export interface JsonDocument extends Located<unknown> {
  * O(length).
  *
  * @param line where the text starts in its file
+ * @param charactersMax of one document
  * @throws UsageError for text that is not JSON
  */
 export async function* jsonDocuments(
   texts: AsyncIterable<string> | Iterable<string>,
   line = 1,
+  charactersMax: number = DOCUMENT_CHARACTERS_MAX,
 ): AsyncGenerator<JsonDocument, void> {
-  const splitter = new Splitter(line);
+  const splitter = new Splitter(line, charactersMax);
   for await (const text of texts) yield* splitter.add(text);
   splitter.end();
 }
@@ -55,8 +57,11 @@ class Splitter {
    */
   #begun: { readonly line: number; earlier: string; start: number } | undefined;
 
-  constructor(line: number) {
+  readonly #charactersMax: number;
+
+  constructor(line: number, charactersMax: number) {
     this.#line = line;
+    this.#charactersMax = charactersMax;
   }
 
   *add(chunk: string): Generator<JsonDocument, void> {
@@ -81,7 +86,7 @@ class Splitter {
     if (this.#begun === undefined) return;
     this.#begun.earlier += chunk.slice(this.#begun.start);
     this.#begun.start = 0;
-    if (this.#begun.earlier.length > DOCUMENT_CHARACTERS_MAX) {
+    if (this.#begun.earlier.length > this.#charactersMax) {
       throw invalidLine(this.#begun.line, "this JSON document is too large", "Split the file.");
     }
   }

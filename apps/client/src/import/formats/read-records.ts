@@ -63,7 +63,10 @@ async function* decoded(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<strin
       `The file is not UTF-8 text. ${decoder.notUtf8?.message ?? "It has NUL bytes."}`,
       text.startsWith("REDIS0")
         ? `vc cannot read RDB files. To export the keys from Redis, see ${REDIS_GUIDE}`
-        : "If it is compressed, decompress it first. Otherwise, save it as UTF-8.",
+        : [
+            "If it is compressed, decompress it first. If it is a workbook, save it as CSV.",
+            "Otherwise, save it as UTF-8, or name its encoding:  --encoding windows-1252",
+          ],
       { cause: decoder.notUtf8 },
     );
   };

@@ -1,61 +1,88 @@
 /** Converts the cells of a column to its type. */
 import { UsageError } from "../../cli/errors.js";
-import { type ColumnType, likelyType, parsedJson } from "../../records/column-types.js";
-import { parseDate } from "../../values/dates.js";
+import { type ColumnType, parsedJson } from "../../records/column-types.js";
+import { type DateOrder, parseDate } from "../../values/dates.js";
 import { fromFileValue } from "../../values/json-value.js";
 import { checkExact } from "./json-tables.js";
-import { checkNotShortened, decimalMarkOf, parseNumber } from "./numbers.js";
-import { quoted, type Table } from "./table.js";
+import { jsonOfPostgres, jsonOfPython } from "./literals.js";
+import { checkNotShortened, currencyOf, type DecimalMark, parseNumber } from "./numbers.js";
+import { quoted } from "./table.js";
 
 /** @returns `undefined` for no value @throws UsageError */
 export type Converter = (cell: unknown) => unknown;
 
+/** How a column writes its numbers and dates, as far as its cells show that. */
+export interface Conventions {
+  readonly decimalMark: DecimalMark | undefined;
+  readonly dateOrder: DateOrder | undefined;
+}
+
+/** What databases, notebooks and spreadsheets write for no value. In a text, it may be meant. */
+const MISSING: ReadonlySet<string> = new Set(
+  String.raw`NA N/A n/a #N/A <NA> NaT None NULL \N`.split(" "),
+);
+
+/** Spreadsheets save booleans in the language of their user. */
+const TRUE = "true t yes y 1 wahr vrai verdadero verdadeiro vero waar";
+const FALSE = "false f no n 0 falsch faux falso onwaar";
 const BOOLEANS: ReadonlyMap<string, boolean> = new Map([
-  ...["true", "yes", "1"].map((word) => [word, true] as const),
-  ...["false", "no", "0"].map((word) => [word, false] as const),
+  ...TRUE.split(" ").map((word) => [word, true] as const),
+  ...FALSE.split(" ").map((word) => [word, false] as const),
 ]);
 
+type Parser = (text: string, conventions: Conventions) => unknown;
+
 const PARSERS = {
+  number: (text, { decimalMark }) => parseNumber(checkNotShortened(text), decimalMark),
   "number-point": (text) => parseNumber(text, "."),
   "number-comma": (text) => parseNumber(text, ","),
+  percent: (text, { decimalMark }) => parsePercent(text, decimalMark),
   boolean: parseBoolean,
-  date: parseDateCell,
+  date: (text, { dateOrder }) => parseDateCell(text, dateOrder),
+  "date-dmy": (text) => parseDateCell(text, "dmy"),
+  "date-mdy": (text) => parseDateCell(text, "mdy"),
+  "date-seconds": (text) => parseTime(text, 1_000),
+  "date-ms": (text) => parseTime(text, 1),
   list: parseList,
   json: parseJson,
   any: (text) => (parsedJson(text) === undefined ? text : parseJson(text)),
-} satisfies Record<Exclude<ColumnType, "string" | "number">, (text: string) => unknown>;
+} satisfies Record<Exclude<ColumnType, "string">, Parser>;
 
-export function converterOf(table: Table, column: string, type: ColumnType): Converter {
-  const parse = parserOf(table, column, type);
+export function converterOf(type: ColumnType, conventions: Conventions): Converter {
+  const isNumber = type.startsWith("number");
+  const checkCurrency = currencyCheck();
   return (cell) => {
     // In JSON, a cell may have a type already.
-    if (typeof cell === "object" || (typeof cell === "number" && type.startsWith("number")))
-      return cell;
+    if (typeof cell === "object" || (typeof cell === "number" && isNumber)) return cell;
     const text = String((cell as string | number | boolean | bigint | undefined) ?? "");
     if (type === "string") return cell === undefined ? cell : text;
-    if (type !== "list" && text.trim() === "") return undefined;
-    return text.trim().toLowerCase() === "null" && type !== "any" ? null : parse(text);
+    const word = text.trim();
+    if (type !== "list" && word === "") return undefined;
+    if (type !== "any" && word.toLowerCase() === "null") return null;
+    if (type !== "any" && type !== "list" && MISSING.has(word)) return undefined;
+    const value = PARSERS[type](text, conventions);
+    if (isNumber) checkCurrency(text);
+    return value;
   };
 }
 
-function parserOf(table: Table, column: string, type: ColumnType): (text: string) => unknown {
-  if (type === "string") return String;
-  if (type !== "number") return PARSERS[type];
-  const mark = decimalMarkOf(textsOf(table, column), (table.separator ?? ",") === ",");
-  return (text) => parseNumber(checkNotShortened(text), mark);
+/** A number is stored without its currency, so a column can have only one. */
+function currencyCheck(): (text: string) => void {
+  let first: string | undefined;
+  return (text) => {
+    const currency = currencyOf(text);
+    first ??= currency;
+    if (currency === undefined || currency === first) return;
+    const hint = "To keep the currencies, use the type string.";
+    throw new UsageError(`${quoted(text)} is not in ${first}, as the cells above it are`, hint);
+  };
 }
 
-/** The type that all cells of a column seem to have, unless that is string. */
-export function likelyTypeOf(table: Table, column: string): ColumnType | undefined {
-  const texts = textsOf(table, column);
-  const type = likelyType(texts[0] ?? "");
-  return type && texts.every((text) => likelyType(text) === type) ? type : undefined;
-}
-
-function textsOf({ rows }: Table, column: string): string[] {
-  return rows
-    .map(({ cells }) => cells.get(column))
-    .filter((cell): cell is string => typeof cell === "string" && cell !== "");
+function parsePercent(text: string, mark: DecimalMark | undefined): number {
+  const trimmed = text.trim();
+  if (!trimmed.endsWith("%")) throw new UsageError(`${quoted(text)} does not end with "%"`);
+  // Without the rounding, 1.1% would be 0.011000000000000001.
+  return Number((parseNumber(trimmed.slice(0, -1), mark) / 100).toPrecision(15));
 }
 
 function parseBoolean(text: string): boolean {
@@ -64,28 +91,52 @@ function parseBoolean(text: string): boolean {
   throw new UsageError(`${quoted(text)} is not a boolean`, "Use true, false, yes, no, 1 or 0.");
 }
 
-function parseDateCell(text: string): Date {
-  const ms = parseDate(text.trim());
+function parseDateCell(text: string, order: DateOrder | undefined): Date {
+  const ms = parseDate(text, order);
   if (ms !== undefined) return new Date(ms);
+  const isInAnOrder = (parseDate(text, "dmy") ?? parseDate(text, "mdy")) !== undefined;
+  if (isInAnOrder && order !== undefined) {
+    const first = order === "dmy" ? "day" : "month";
+    throw new UsageError(`${quoted(text)} does not start with the ${first}, as this column does`);
+  }
   throw new UsageError(
     `${quoted(text)} is not a date with one meaning`,
-    "Write it as 2031-01-31 or 2031-01-31T12:00:00Z.",
+    isInAnOrder
+      ? "If the day comes first, use the type date-dmy. If the month does, use date-mdy."
+      : [
+          "Write it as 2031-01-31 or 2031-01-31T12:00:00Z, with all four digits of the year.",
+          "For a time since 1970, use the type date-seconds or date-ms.",
+        ],
   );
 }
 
-/** An array in JSON is read as that, because its commas would split it into scraps. */
+/** A time since 1970. */
+function parseTime(text: string, unitMs: number): Date {
+  const date = new Date(Math.round(parseNumber(checkNotShortened(text), ".") * unitMs));
+  if (Number.isNaN(date.getTime())) throw new UsageError(`${quoted(text)} is not a time`);
+  return date;
+}
+
+/** The array of a program is read as that, because its commas would split it into scraps. */
 function parseList(text: string): unknown {
-  if (text.startsWith("[") && Array.isArray(parsedJson(text))) return parseJson(text);
+  const trimmed = text.trim();
+  if (trimmed.startsWith("[") && Array.isArray(parsedJson(text))) return parseJson(text);
+  // An array of Python that cannot be read is an error.
+  if (trimmed.startsWith("['")) return parseJson(text);
+  const json = trimmed.startsWith("[") ? jsonOfPython(trimmed) : jsonOfPostgres(trimmed);
+  if (json !== undefined) return parseJson(json);
   const items = text.split(",").map((item) => item.trim());
   return items.filter((item) => item !== "");
 }
 
 function parseJson(text: string): unknown {
-  const json = parsedJson(text);
-  if (json === undefined) {
-    const hint = "For items with commas between them, use the type list.";
-    throw new UsageError(`${quoted(text)} is not JSON`, hint);
+  const parsed = parsedJson(text);
+  if (parsed !== undefined) {
+    checkExact(text);
+    return fromFileValue(parsed);
   }
-  checkExact(text);
-  return fromFileValue(json);
+  const json = jsonOfPython(text);
+  if (json !== undefined) return parseJson(json);
+  const hint = "For items with commas between them, use the type list.";
+  throw new UsageError(`${quoted(text)} is not JSON`, hint);
 }

@@ -1,73 +1,196 @@
-/** Reads a CSV file whose first row names the columns. */
+/** Reads a CSV file with a row that names the columns. */
 import { count } from "@vclock/toolkit/text";
 
 import { UsageError } from "../../cli/errors.js";
 import { splitType } from "../../records/column-types.js";
 import { unguardFormulas } from "../../records/formulas.js";
-import { type Row, RowReader, type Separator, SEPARATORS } from "../formats/csv-rows.js";
+import { ESCAPES_HINT, type Row, RowReader } from "../formats/csv-rows.js";
+import { checkNotJson } from "../formats/csv.js";
 import type { Notes } from "../formats/notes.js";
 import { invalidLine } from "../formats/record.js";
-import { type Column, quoted, type RowChecks, type Table, type TableRow } from "./table.js";
+import { type CsvLayout, csvLayout } from "./csv-layout.js";
+import { type BodyRow, footerOf, hasTotalLabel } from "./footer.js";
+import type { TableOptions } from "./options.js";
+import type { TableFile } from "./table-file.js";
+import {
+  type Column,
+  quoted,
+  RowChecks,
+  type RowContent,
+  type Table,
+  type TableRow,
+  UNNAMED,
+} from "./table.js";
 
-const SAMPLE_CHARACTERS = 65_536;
+const SAMPLE_BYTES = 65_536;
+/** As many as Excel has. */
+const COLUMNS_MAX = 16_384;
 /** Spreadsheets understand this first line. */
-const STATED_SEPARATOR = /^sep=([,;\t])(?=[\r\n])/i;
-const HEADER_HINT = "The first row must name every column. Remove a title above it.";
+const STATED_SEPARATOR = /^sep=([,;\t|])(?=[\r\n])/i;
+/** The line below the header of a table that is drawn for people, as by `psql` or in Markdown. */
+const RULE = /^[+|][-+|: ]{3,}$|^-{2,}[+|][-+|]+$/;
+/** What R and MySQL write for no value, even in a column of text. */
+const DOUBTFUL: ReadonlySet<string> = new Set(["NA", "NULL", "#N/A", String.raw`\N`]);
+/** Report tools write `="01234"` to keep a zero, and `mongoexport` writes `ObjectId(…)`. */
+const WRAPPED = /^(?:="([^"]*)"|ObjectId\(([\da-f]{24})\))$/;
+const HEADER_HINT =
+  "The header must name every column. If it is not the first row, give its line:  --header 3";
 const QUOTES_HINT = 'Put quotes around a text that contains a separator:  "red, green"';
 
-/** @throws UsageError */
-export function csvTable(file: string, checks: RowChecks, notes: Notes): Table {
-  const stated = STATED_SEPARATOR.exec(file)?.[1] as Separator | undefined;
-  const text = file.replace(STATED_SEPARATOR, "");
-  const reader = readerFor(text.slice(0, SAMPLE_CHARACTERS), stated);
-  const columns = new Map<string, Column>();
-  const rows: TableRow[] = [];
-  let header: Header | undefined;
-  for (const row of reader.add(text, true)) {
-    if (row.content.every((cell) => cell.trim() === "") && !isOfSpaces(row)) continue;
-    if (header === undefined) header = readHeader(row, columns);
-    else if (repeats(header.row, row)) notes.add("Rows that repeat the header were not imported.");
-    else rows.push(...checks.row(row.line, () => cellsOf(row, header as Header)));
-  }
-  if (header === undefined) throw new UsageError("The file is empty.");
-  return { separator: reader.separator, columns, rows };
-}
-
 interface Header {
-  readonly row: Row;
+  /** Missing with `--columns` alone. */
+  readonly row: Row | undefined;
   /** Empty for a column without a name. */
   readonly names: readonly string[];
+  /** How many cells a row needs. */
+  readonly width: number;
+  readonly columns: ReadonlyMap<string, Column>;
 }
 
-function readHeader(row: Row, columns: Map<string, Column>): Header {
-  const { content, isQuoted, line } = row;
-  const names = content.map((cell, at) => {
-    const { name, type } = splitType(unguardFormulas(isQuoted[at] ? cell : cell.trim()));
-    if (columns.has(name))
-      throw invalidLine(line, `two columns have the name ${quoted(name)}`, "Rename one of them.");
-    if (name !== "") columns.set(name, { line, type });
+/** @throws UsageError */
+export async function csvTable(file: TableFile, given: TableOptions, notes: Notes): Promise<Table> {
+  const [statement = "", stated] = STATED_SEPARATOR.exec(file.bytes.toString("utf8", 0, 8)) ?? [];
+  const options = { ...given, separator: given.separator ?? stated };
+  const bytes = file.bytes.subarray(statement.length);
+  const text = bytes.toString("utf8", 0, SAMPLE_BYTES);
+  checkNotJson(text);
+  checkNotDrawn(text);
+  const layout = csvLayout({ text, isWhole: bytes.length <= SAMPLE_BYTES }, options);
+  const allRows = (): AsyncIterable<BodyRow> => rowsOf(file.texts(bytes), layout);
+  const header = await findHeader(allRows(), layout, options, notes);
+  const { columns, width } = header;
+
+  async function* bodyRows(): AsyncGenerator<BodyRow, void> {
+    for await (const row of allRows()) {
+      if (row.line <= (header.row?.line ?? 0)) continue;
+      if (repeats(header.row, row)) notes.add("Rows that repeat the header were not imported.");
+      else yield row;
+    }
+  }
+  const isTyped = [...columns.values()].some(({ type }) => type !== undefined);
+  const footer = await footerOf({ rows: bodyRows, width, isTyped }, options.footer, notes);
+  const read = (row: Row, checks: RowChecks): TableRow | undefined =>
+    checks.row(row.line, () => contentOf(row, header, layout, options));
+
+  async function* rows(checks = new RowChecks()): AsyncGenerator<TableRow, void> {
+    let hasNoted = options.footer === 0 || isTyped || width === 1;
+    for await (const row of bodyRows()) {
+      if (row.line === footer[0]?.line) return;
+      if (!hasNoted && hasTotalLabel(row)) {
+        notes.add(`Line ${row.line} looks like a total, but was imported as a record.`);
+        hasNoted = true;
+      }
+      const tableRow = read(row, checks);
+      if (tableRow !== undefined) yield tableRow;
+    }
+  }
+  const footerRows = footer.flatMap((row) => read(row, new RowChecks()) ?? []);
+  return { separator: layout.separator, columns, rows, footer: footerRows };
+}
+
+function checkNotDrawn(sample: string): void {
+  if (!sample.split(/\r?\n/, 2).some((line) => RULE.test(line) && line.includes("--"))) return;
+  throw new UsageError(
+    "This table is drawn with lines, so its cells may be padded or wrapped.",
+    "Write it as CSV, as with:  psql --csv,  sqlite3 -header -csv  or  mysql --batch",
+  );
+}
+
+/** The rows that are not empty. */
+async function* rowsOf(
+  texts: AsyncIterable<string>,
+  { separator, dialect }: CsvLayout,
+): AsyncGenerator<BodyRow, void> {
+  const reader = new RowReader(separator, dialect);
+  let isSetOff = false;
+  function* filled(rows: Iterable<Row>): Generator<BodyRow, void> {
+    for (const row of rows) {
+      const { content, isQuoted, line } = row;
+      const isEmpty = content.every((cell) => cell.trim() === "") && !isOfSpaces(row);
+      if (!isEmpty) yield { content, isQuoted, line, isSetOff };
+      isSetOff = isEmpty;
+    }
+  }
+  for await (const text of texts) for (const row of filled(reader.add(text, false))) yield row;
+  yield* filled(reader.add("", true));
+}
+
+async function findHeader(
+  rows: AsyncIterable<Row>,
+  { headerLine, lacksFirstName }: CsvLayout,
+  options: TableOptions,
+  notes: Notes,
+): Promise<Header> {
+  const given = options.columns?.split(",").map((name) => name.trim());
+  if (given !== undefined && options.header === undefined) return headerOf(undefined, given);
+  for await (const row of rows) {
+    if (row.line < headerLine) {
+      notes.add(`The title above the header in line ${headerLine} was skipped.`);
+      continue;
+    }
+    if (options.header !== undefined && row.line > headerLine) break;
+    const cells = row.content.map((cell, at) => (row.isQuoted[at] ? cell : cell.trim()));
+    return headerOf(row, given ?? (lacksFirstName ? [UNNAMED, ...cells] : cells));
+  }
+  if (options.header === undefined) throw new UsageError("The file is empty.");
+  throw new UsageError(`--header: no row starts in line ${headerLine}.`);
+}
+
+function headerOf(row: Row | undefined, cells: readonly string[]): Header {
+  const line = row?.line ?? 1;
+  const columns = new Map<string, Column>();
+  const names = cells.map((cell, at) => {
+    const { name, type } = splitType(unguardFormulas(cell));
+    if (name !== "" && columns.has(name)) {
+      const hint = ["Rename one of them.", "If the file has no header, add:  --columns NAME,NAME"];
+      throw invalidLine(line, `two columns have the name ${quoted(name)}`, hint);
+    }
+    if (name !== "" || at === 0) columns.set(name, { line, type });
+    if (columns.size > COLUMNS_MAX)
+      throw invalidLine(line, `there are more than ${count(COLUMNS_MAX, "column")}`);
     return name;
   });
-  return { row, names };
+  return { row, names, columns, width: names.findLastIndex((name) => name !== "") + 1 };
 }
 
 /** As in PostgreSQL, an empty cell has no value, and `""` is an empty string. */
-function cellsOf({ content, isQuoted }: Row, { row, names }: Header): TableRow["cells"] {
-  const isShort = content.length <= names.findLastIndex((name) => name !== "");
-  if (isShort || content.slice(names.length).some((cell) => cell !== "")) {
-    throw new UsageError(
-      `this row has ${count(content.length, "cell")}, but the header in line ${row.line} has ${names.length}`,
-      isShort ? undefined : names.length === 1 ? HEADER_HINT : QUOTES_HINT,
-    );
-  }
+function contentOf(row: Row, header: Header, layout: CsvLayout, options: TableOptions): RowContent {
+  checkWidth(row, header);
   const cells = new Map<string, string>();
-  for (const [at, name] of names.entries()) {
-    const cell = content[at] ?? "";
-    if (name === "" && cell !== "")
-      throw new UsageError(`column ${at + 1} has no name in line ${row.line}`, HEADER_HINT);
-    if (name !== "" && (cell !== "" || isQuoted[at])) cells.set(name, unguardFormulas(cell));
+  let meanings: Map<string, string | undefined> | undefined;
+  let doubtful: Set<string> | undefined;
+  for (const [at, name] of header.names.entries()) {
+    const cell = row.content[at] ?? "";
+    if (cell === "" && (name === "" || !row.isQuoted[at])) continue;
+    if (name === "" && at > 0)
+      throw new UsageError(`column ${at + 1} has no name in ${placeOf(header)}`, HEADER_HINT);
+    cells.set(name, unguardFormulas(cell));
+    const wrapped = WRAPPED.exec(cell);
+    // An export guards a formula, but has a string such as `ObjectId(…)` as it is.
+    const unwrapped = wrapped?.[1] ?? (header.columns.has("_id") ? wrapped?.[2] : undefined);
+    if (unwrapped !== undefined) (meanings ??= new Map()).set(name, unwrapped);
+    if (row.isQuoted[at]) continue;
+    if (options.null?.includes(cell)) (meanings ??= new Map()).set(name, undefined);
+    else if (cell === String.raw`\N` && layout.separator === "\t" && !options.backslashes)
+      throw new UsageError(String.raw`\N shows that this file has escapes`, ESCAPES_HINT);
+    else if (DOUBTFUL.has(cell)) (doubtful ??= new Set()).add(name);
   }
-  return cells;
+  return { cells, meanings, doubtful };
+}
+
+function checkWidth({ content }: Row, header: Header): void {
+  const { names, width } = header;
+  const isShort = content.length < width;
+  if (!isShort && content.slice(names.length).every((cell) => cell === "")) return;
+  const named = header.row === undefined ? "--columns" : `the header in ${placeOf(header)}`;
+  throw new UsageError(
+    `this row has ${count(content.length, "cell")}, but ${named} has ${names.length}`,
+    isShort ? undefined : [QUOTES_HINT, HEADER_HINT],
+  );
+}
+
+function placeOf({ row }: Header): string {
+  return row === undefined ? "--columns" : `line ${row.line}`;
 }
 
 /** An id may consist of spaces, and an export then puts it in quotes. */
@@ -76,36 +199,7 @@ function isOfSpaces({ content, isQuoted }: Row): boolean {
 }
 
 /** Files that were joined have their header several times. */
-function repeats({ content: names }: Row, { content }: Row): boolean {
+function repeats(header: Row | undefined, { content }: Row): boolean {
+  const names = header?.content ?? [];
   return names.length > 1 && names.every((name, at) => name === content[at]);
-}
-
-/**
- * Takes the separator of the header that the most rows have equally often.
- * @throws UsageError if two fit equally well
- */
-function readerFor(sample: string, stated: Separator | undefined): RowReader {
-  const lines = sample.replaceAll(/"[^"]*"/g, "x").split(/[\r\n]/);
-  const [header = "", ...rows] = lines.filter((line) => /[^\s,;]/.test(line));
-  const found = SEPARATORS.map((separator) => {
-    const cells = header.split(separator).length;
-    const counts = rows.map((row) => row.split(separator).length);
-    const fitting = counts.filter((each) => each === cells).length;
-    const splitsMost = 2 * counts.filter((each) => each > 1).length > rows.length;
-    return { separator, cells, fitting, splitsMost };
-  });
-  const [best, next] = found
-    .filter(({ cells }) => cells > 1)
-    .sort((a, b) => b.fitting - a.fitting || b.cells - a.cells);
-  if (stated === undefined && best && next?.fitting === best.fitting && next.cells === best.cells) {
-    throw new UsageError(
-      `Each row could be split at ${quoted(best.separator)} or ${quoted(next.separator)}.`,
-      "Add a first line that names the separator:  sep=;",
-    );
-  }
-  // A title has no separator. With that of the other rows, the error names it.
-  const separator =
-    stated ?? (best ?? found.find(({ splitsMost }) => splitsMost))?.separator ?? ",";
-  const [, ...names] = header.split(separator);
-  return new RowReader(separator, names.length > 0 && names.every((name) => name.startsWith(" ")));
 }

@@ -1,5 +1,5 @@
 /** The ids of a table's rows. */
-import { createHash } from "node:crypto";
+import { createHash, hash } from "node:crypto";
 
 import { isRecordId } from "@vclock/protocol/internal";
 import type { Storable } from "@vclock/sdk";
@@ -8,9 +8,27 @@ import { UsageError } from "../../cli/errors.js";
 import { fileValueOf } from "../../values/json-value.js";
 import { quoted, type Table } from "./table.js";
 
-/** `id`, or else `ID` or `Id`. */
+/** `id`, or else `ID` or `Id`, or else `_id` of MongoDB. */
 export function idColumnOf({ columns }: Table): string | undefined {
-  return columns.has("id") ? "id" : [...columns.keys()].find((name) => /^id$/i.test(name));
+  if (columns.has("id")) return "id";
+  const names = [...columns.keys()];
+  return names.find((name) => /^id$/i.test(name)) ?? names.find((name) => name === "_id");
+}
+
+/** Finds the ids that a table has twice. */
+export class SeenIds {
+  readonly #lines = new Map<string, number>();
+
+  /** @throws UsageError if an earlier line has the id */
+  add(id: string, line: number): void {
+    // V8 keeps a longer string as a view of the text that it was cut from. So these ids would keep
+    // the whole file in the heap.
+    const key = id.length < 13 ? id : hash("sha256", id, "base64");
+    const earlier = this.#lines.get(key);
+    if (earlier !== undefined)
+      throw new UsageError(`line ${earlier} has the id ${quoted(id)}, too`);
+    this.#lines.set(key, line);
+  }
 }
 
 /** @returns `undefined` for an empty cell @throws UsageError */
@@ -30,9 +48,12 @@ export function idOf(cell: unknown): string | undefined {
  *
  * @param copy gives the same table other ids
  */
-export function idMaker({ rows }: Table, copy = ""): (position: number) => string {
-  const hash = createHash("sha256").update(JSON.stringify(copy));
-  for (const { cells } of rows) hash.update(JSON.stringify(fileValueOf([...cells] as Storable)));
-  const stem = (hash.digest().readBigUInt64BE() >> 4n).toString(32).padStart(14, "0");
+export async function idMaker(table: Table, copy = ""): Promise<(position: number) => string> {
+  const content = createHash("sha256").update(JSON.stringify(copy));
+  for (const rows of [table.rows(), table.footer ?? []]) {
+    for await (const { cells } of rows)
+      content.update(JSON.stringify(fileValueOf([...cells] as Storable)));
+  }
+  const stem = (content.digest().readBigUInt64BE() >> 4n).toString(32).padStart(14, "0");
   return (position) => `${stem}${String(position).padStart(6, "0")}`;
 }

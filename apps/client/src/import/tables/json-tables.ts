@@ -1,58 +1,125 @@
 /** Reads an array of objects, one object per line, or an object of such arrays. */
+import { list } from "@vclock/toolkit/text";
+
 import { UsageError } from "../../cli/errors.js";
-import { parsedJson } from "../../records/column-types.js";
 import { fromFileValue } from "../../values/json-value.js";
 import { checkLossless } from "../../values/value.js";
 import { type JsonDocument, jsonDocuments } from "../formats/json-documents.js";
-import { type Fields, invalidLine, isObject, isTable } from "../formats/record.js";
-import { type Column, quoted, type RowChecks, type Table, type TableRow } from "./table.js";
+import type { Notes } from "../formats/notes.js";
+import { type Fields, invalidLine, isObject } from "../formats/record.js";
+import { type Member, membersOf } from "./json-members.js";
+import { fromMongo, isFromMongo } from "./mongo.js";
+import type { TableOptions } from "./options.js";
+import type { TableFile } from "./table-file.js";
+import {
+  type Column,
+  quoted,
+  ROW_CHARACTERS_MAX,
+  RowChecks,
+  type RowContent,
+  type Table,
+  type TableRow,
+  tooLarge,
+} from "./table.js";
 
+/** Of all tables of a file. Each takes memory until the end. */
+const COLUMNS_MAX = 200_000;
+const NAMES_SHOWN_MAX = 20;
 const AS_ONE_RECORD = "To import the object as one record, put it into an array.";
-
-/** The text of an array within an object of tables. */
-interface Member {
-  readonly name: string;
-  readonly text: string;
-  readonly line: number;
-}
+const PANDAS_HINT = 'In pandas, write the file with:  to_json(orient="records")';
 
 /** @throws UsageError */
-export async function jsonTables(file: string, checks: RowChecks): Promise<Table[]> {
-  const members = membersOf(file);
-  if (members === undefined) return [await tableOf(jsonDocuments([file]), checks)];
+export function jsonTables(file: TableFile, { table }: TableOptions, notes: Notes): Table[] {
+  const members = membersOf(file.bytes);
+  const reading = { file, notes, columnCount: 0 };
+  if (table !== undefined) return [tableOf(reading, chosenMember(members ?? [], table, notes))];
+  if (members === undefined || !members.every(({ isArray }) => isArray)) {
+    if (members !== undefined) checkHasNoTable(members);
+    return [tableOf(reading, { bytes: file.bytes, line: 1 })];
+  }
+  if (members.map(({ name }) => name).join() === "columns,index,data")
+    throw new UsageError("The rows of this file are arrays, and not objects.", PANDAS_HINT);
   const tables = new Map<string, Table>();
-  for (const { name, text, line } of members) {
+  for (const member of members) {
+    const { name, line } = member;
     if (tables.has(name)) throw invalidLine(line, `two tables have the name ${quoted(name)}`);
     if (name === "" || /[{}]/.test(name))
       throw invalidLine(line, `${quoted(name)} cannot be the name of a collection`, "Rename it.");
-    tables.set(name, { name, ...(await tableOf(jsonDocuments([text], line), checks)) });
+    tables.set(name, { name, ...tableOf(reading, member) });
   }
   return [...tables.values()];
 }
 
-async function tableOf(documents: AsyncIterable<JsonDocument>, checks: RowChecks): Promise<Table> {
-  const columns = new Map<string, Column>();
-  const rows: TableRow[] = [];
-  let last: JsonDocument | undefined;
-  for await (const document of documents) {
-    const { line, content } = document;
-    if (isObject(content) && content["vclock"] === "export" && "version" in content)
-      throw invalidLine(line, "this is an export of keys", "Import it without --records.");
-    for (const row of checks.row(line, () => cellsOf(document))) {
-      for (const name of row.cells.keys()) if (!columns.has(name)) columns.set(name, { line });
-      rows.push(row);
-    }
-    last = document;
+function chosenMember(members: readonly Member[], table: string, notes: Notes): Member {
+  const arrays = members.filter(({ isArray }) => isArray);
+  const chosen = arrays.find(({ name }) => name === table);
+  if (chosen === undefined) {
+    const names = arrays.slice(0, NAMES_SHOWN_MAX).map(({ name }) => quoted(name));
+    const hint = names.length === 0 ? undefined : `Its arrays are ${list(names)}.`;
+    throw new UsageError(`--table: the file is no object with an array ${quoted(table)}.`, hint);
   }
-  if (rows.length === 1 && last?.isInList === false && isObject(last.content))
-    checkIsRecord(last.content, last.line);
+  notes.unused(members.filter((each) => each !== chosen).map(({ name }) => name));
+  return chosen;
+}
+
+/** The only object of a file may hold the rows, instead of being one. */
+function checkHasNoTable(members: readonly Member[]): void {
+  const table = members.find(({ startsWithObject }) => startsWithObject);
+  const other = members.find(({ isArray }) => !isArray);
+  if (!table || !other || members.some(({ name }) => name === "id" || name === "_id")) return;
+  const problem = `${quoted(table.name)} is a table, but ${quoted(other.name)} is not`;
+  const hint = `To import only that table, add:  --table ${quoted(table.name)}`;
+  throw invalidLine(table.line, problem, [hint, AS_ONE_RECORD]);
+}
+
+/** What the tables of a file share. */
+interface Reading {
+  readonly file: TableFile;
+  readonly notes: Notes;
+  columnCount: number;
+}
+
+function tableOf(reading: Reading, { bytes, line }: Pick<Member, "bytes" | "line">): Table {
+  const columns = new Map<string, Column>();
+  const addColumns = (row: TableRow): void => {
+    for (const name of row.cells.keys()) {
+      if (columns.has(name)) continue;
+      columns.set(name, { line: row.line });
+      reading.columnCount += 1;
+      if (reading.columnCount > COLUMNS_MAX) throw tooLarge(COLUMNS_MAX, "different field");
+    }
+  };
+  async function* rows(checks = new RowChecks()): AsyncGenerator<TableRow, void> {
+    let rowCount = 0;
+    let last: JsonDocument | undefined;
+    for await (last of jsonDocuments(reading.file.texts(bytes), line, ROW_CHARACTERS_MAX)) {
+      const document = last;
+      checkIsNoExport(document);
+      const row = checks.row(document.line, () => contentOf(document, reading.notes));
+      if (row === undefined) continue;
+      addColumns(row);
+      rowCount += 1;
+      yield row;
+    }
+    if (rowCount === 1 && last?.isInList === false && isObject(last.content))
+      checkIsRecord(last.content, last.line);
+  }
   return { columns, rows };
 }
 
-function cellsOf({ content, text }: JsonDocument): TableRow["cells"] {
+function checkIsNoExport({ content, line }: JsonDocument): void {
+  if (isObject(content) && content["vclock"] === "export" && "version" in content)
+    throw invalidLine(line, "this is an export of keys", "Import it without --records.");
+}
+
+function contentOf({ content, text }: JsonDocument, notes: Notes): RowContent {
   if (!isObject(content)) throw new UsageError("this is not a JSON object");
   checkExact(text);
-  return new Map(Object.entries(content).map(([name, value]) => [name, fromFileValue(value)]));
+  const isMongo = isFromMongo(content);
+  const cells = new Map<string, unknown>();
+  for (const [name, value] of Object.entries(content))
+    cells.set(name, fromFileValue(isMongo ? fromMongo(value, notes) : value));
+  return { cells };
 }
 
 /** @throws UsageError if `JSON.parse` drops a field of the text, or changes a number */
@@ -66,68 +133,14 @@ export function checkExact(json: string): void {
   }
 }
 
-/** The only object of a file may hold the rows, instead of being one. */
+/** The only object of a file may hold the rows by their ids, instead of being one. */
 function checkIsRecord(object: Fields, line: number): void {
-  if (Object.hasOwn(object, "id")) return;
-  const entries = Object.entries(object);
-  const [table] = entries.find(([, value]) => isTable(value)) ?? [];
-  const [other = ""] = entries.find(([, value]) => !Array.isArray(value)) ?? [];
-  if (table !== undefined) {
-    throw invalidLine(line, `${quoted(table)} is a table, but ${quoted(other)} is not`, [
-      "Remove the fields that are not arrays of objects.",
-      AS_ONE_RECORD,
-    ]);
-  }
-  if (entries.length > 0 && entries.every(([, value]) => isObject(value))) {
-    throw invalidLine(line, "this object may be one record, or hold several by their ids", [
-      "To import each field as a record, convert the file:  jq 'to_entries | map({id: .key} + .value)'",
-      AS_ONE_RECORD,
-    ]);
-  }
-}
-
-/**
- * Splits an object of arrays before it is parsed, so that each of their rows has its own line.
- * @returns `undefined` if the file is anything else
- */
-function membersOf(file: string): Member[] | undefined {
-  const start = /\s*([{,])\s*("(?:[^"\\\n]|\\.){0,1024}")\s*:\s*(?=\[)/y;
-  const members: Member[] = [];
-  let at = 0;
-  let line = 1;
-  for (let found = start.exec(file); found !== null; found = start.exec(file)) {
-    const [before, mark, nameInJson = ""] = found;
-    const name = parsedJson(nameInJson);
-    const end = endOfArray(file, start.lastIndex);
-    if (end === undefined || typeof name !== "string" || (mark === "{") !== (at === 0))
-      return undefined;
-    const text = file.slice(start.lastIndex, end);
-    line += lineBreaksIn(before);
-    members.push({ name, text, line });
-    line += lineBreaksIn(text);
-    at = end;
-    start.lastIndex = end;
-  }
-  return file.slice(at).trim() === "}" && members.length > 0 ? members : undefined;
-}
-
-/** The position after the bracket that closes the one at `start`. */
-function endOfArray(text: string, start: number): number | undefined {
-  let depth = 0;
-  let isInString = false;
-  for (let at = start; at < text.length; at += 1) {
-    const character = text[at];
-    if (character === '"') isInString = !isInString;
-    else if (isInString) at += character === "\\" ? 1 : 0;
-    else if (character === "[") depth += 1;
-    else if (character === "]") depth -= 1;
-    if (depth === 0) return at + 1;
-  }
-  return undefined;
-}
-
-function lineBreaksIn(text: string): number {
-  let breaks = 0;
-  for (let at = text.indexOf("\n"); at >= 0; at = text.indexOf("\n", at + 1)) breaks += 1;
-  return breaks;
+  const values = Object.values(object);
+  if (Object.hasOwn(object, "id") || Object.hasOwn(object, "_id")) return;
+  if (values.length === 0 || !values.every(isObject)) return;
+  throw invalidLine(line, "this object may be one record, or hold several by their ids", [
+    "To import each field as a record, convert the file:  jq 'to_entries | map({id: .key} + .value)'",
+    AS_ONE_RECORD,
+    PANDAS_HINT,
+  ]);
 }

@@ -3,6 +3,7 @@ import { UsageError } from "../../cli/errors.js";
 import { quoted } from "./table.js";
 
 export type DecimalMark = "." | ",";
+export const MARKS: readonly DecimalMark[] = [".", ","];
 
 const FORMS: Readonly<Record<DecimalMark, RegExp>> = {
   ".": /^([+-]?)([1-9]\d{0,2}(?:[,\s'’]\d{3})+|\d*)(?:\.(\d+))?(e[+-]?\d+)?$/i,
@@ -11,42 +12,57 @@ const FORMS: Readonly<Record<DecimalMark, RegExp>> = {
 const CHARACTERS_MAX = 400;
 /** How Excel saves a number of 12 to 16 digits, such as a time in milliseconds, by default. */
 const SHORTENED = /^-?\d(?:[.,]\d{1,5})?E\+1[1-5]$/;
+/** `$`, `€` or `R$`, at the start or at the end, with a sign before it or none. */
+const CURRENCY = /(?<=^[+-]?)[A-Z]{0,2}\p{Sc}\s?|\s?\p{Sc}$/u;
+const MAY_BE_NUMBER = /^[^a-df-z]*$/;
+/** As PostgreSQL, pandas and R write them. */
+const NOT_FINITE = /^(?:nan|[+-]?inf(?:inity)?)$/i;
+
+/** Accountants put a negative number in parentheses. */
+function withSign(text: string): string {
+  const trimmed = text.trim().replace("−", "-");
+  return trimmed.startsWith("(") && trimmed.endsWith(")") ? `-${trimmed.slice(1, -1)}` : trimmed;
+}
+
+/** With either decimal mark. `NaN` if the text is no number. */
+export function numberOf(text: string): number {
+  return Number(normalised(text, ".") ?? normalised(text, ","));
+}
+
+export function isNumber(text: string): boolean {
+  // Most texts fail the first test, which is much cheaper.
+  return MAY_BE_NUMBER.test(text) && !Number.isNaN(numberOf(text));
+}
+
+export function currencyOf(text: string): string | undefined {
+  return CURRENCY.exec(withSign(text))?.[0].trim();
+}
 
 /** The number as JavaScript writes it; `undefined` if it is none with this mark. */
-function normalised(text: string, mark: DecimalMark): string | undefined {
+export function normalised(text: string, mark: DecimalMark): string | undefined {
   if (text.length > CHARACTERS_MAX) return undefined;
-  const found = FORMS[mark].exec(text.trim().replace("−", "-"));
+  const found = FORMS[mark].exec(withSign(text).replace(CURRENCY, ""));
   const [, sign = "", whole = "", fraction, exponent = ""] = found ?? [];
   if (whole === "" && fraction === undefined) return undefined;
   const digits = whole.replaceAll(/\D/g, "");
   return `${sign}${digits}${fraction === undefined ? "" : `.${fraction}`}${exponent}`;
 }
 
-/**
- * The decimal mark of a column, from the first number that can have only one of them.
- *
- * @param prefersPoint whether a column without any comma has decimal points
- * @returns `undefined` if no number shows it
- */
-export function decimalMarkOf(
-  texts: readonly string[],
-  prefersPoint: boolean,
-): DecimalMark | undefined {
-  if (prefersPoint && !texts.some((text) => text.includes(","))) return ".";
-  for (const text of texts) {
-    const marks = ([".", ","] as const).filter((mark) => normalised(text, mark) !== undefined);
-    if (marks.length === 1) return marks[0];
-  }
-  return undefined;
+/** The decimal mark that a number shows, because it can have only one of them. */
+export function decimalMarkOf(text: string): DecimalMark | undefined {
+  const marks = MARKS.filter((mark) => normalised(text, mark) !== undefined);
+  return marks.length === 1 ? marks[0] : undefined;
 }
 
 /** @throws UsageError if it is no number, has two meanings, or would be rounded */
 export function parseNumber(text: string, mark: DecimalMark | undefined): number {
   const plain = normalised(text, mark ?? ".");
   if (plain === undefined) {
+    if (NOT_FINITE.test(text.trim())) return Number(text.replace(/inf\w*/i, "Infinity"));
     const isOther = normalised(text, mark === "," ? "." : ",") !== undefined;
     const why = isOther ? `does not have the column's decimal mark "${mark}"` : "is not a number";
-    throw new UsageError(`${quoted(text)} ${why}`);
+    const hint = text.endsWith("%") ? "To read 5% as 0.05, use the type percent." : undefined;
+    throw new UsageError(`${quoted(text)} ${why}`, hint);
   }
   const number = Number(plain);
   const other = Number(normalised(text, mark ?? ","));

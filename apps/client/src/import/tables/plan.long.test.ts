@@ -1,31 +1,10 @@
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
-import { Readable } from "node:stream";
-
 import type { Data } from "@vclock/sdk";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 
+import { type Flags, plan, records, sample } from "../../../test/support/tables.js";
 import { CsvTable, exactJson } from "../../export/csv-table.js";
 import { RowReader } from "../formats/csv-rows.js";
-import { type TableOptions, tableOptionsOf } from "./options.js";
-import { type Plan, planImport } from "./plan.js";
-
-type Flags = Parameters<typeof tableOptionsOf>[0];
-
-function plan(file: string | Buffer, flags: Flags = {}): Promise<Plan> {
-  const options = tableOptionsOf({ records: "t/", ...flags }) as TableOptions;
-  return planImport(Readable.from([Buffer.from(file)]), options);
-}
-
-async function records(file: string | Buffer, flags?: Flags): Promise<Record<string, unknown>[]> {
-  const all = (await plan(file, flags)).collections.flatMap((each) => each.records);
-  return all.map(({ id, fields }) => Object.fromEntries([["id", id], ...fields]));
-}
-
-function sample(name: string): Buffer {
-  return readFileSync(join(import.meta.dirname, "../../../testdata/records", name));
-}
 
 describe("sample files", () => {
   it("an object of tables has a collection for each", async () => {
@@ -106,7 +85,7 @@ it.each<[string, string, Flags?]>([
   ["line 2: column 2 has no name in line 1", "id,,b\n1,x,y"],
   ["line 2: this row has 3 cells, but the header in line 1 has 2", "id,a\n1,x,y"],
   ["line 3: this row has 1 cell", "id,a\n1,x\n2"],
-  ["2 rows cannot be imported:\n  line 2: this row has 2 cells", "Title\nid;a\n1;x"],
+  ["2 rows cannot be imported:\n  line 2: this row has 2 cells", "name\nSmith, Ann\nDoe, Bob"],
   ['Each row could be split at "," or ";"', "a;b,c\n1;2,3"],
   ['line 2: column "a": "1.234" could be 1.234 or 1234', "id;a:number\n1;1.234"],
   ['line 3: column "a": "2.5" does not have', "id;a:number\n1;1,5\n2;2.5"],

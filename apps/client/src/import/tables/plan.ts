@@ -1,4 +1,9 @@
-/** Turns a file into records, and checks all of them. It writes nothing. */
+/**
+ * Turns a file into records, and checks all of them. It writes nothing.
+ *
+ * A million records do not fit into the heap, so the rows are read several times: to learn how the
+ * columns are written, to check each record, and at last by the caller, who writes them.
+ */
 import { checkKey, requestFrameBytesMax, VALUE_BYTES_MAX } from "@vclock/protocol";
 import { fieldKey, headKey, isMembership, isReserved } from "@vclock/protocol/internal";
 import { encodeValue } from "@vclock/sdk/internal";
@@ -7,14 +12,16 @@ import { byteCount, count, list } from "@vclock/toolkit/text";
 import { UsageError } from "../../cli/errors.js";
 import type { ColumnType } from "../../records/column-types.js";
 import { Notes } from "../formats/notes.js";
-import { openText } from "../formats/read-records.js";
 import { invalidLine } from "../formats/record.js";
-import { type Converter, converterOf, likelyTypeOf } from "./cells.js";
+import { type Converter, converterOf } from "./cells.js";
 import { csvTable } from "./csv-table.js";
-import { idColumnOf, idMaker, idOf } from "./ids.js";
+import { idColumnOf, idMaker, idOf, SeenIds } from "./ids.js";
 import { jsonTables } from "./json-tables.js";
-import type { TableOptions } from "./options.js";
-import { CHARACTERS_MAX, quoted, RowChecks, type Table, type TableRow, tooLarge } from "./table.js";
+import { checkFormat, type TableOptions } from "./options.js";
+import { checkIdNotRounded } from "./resaved.js";
+import { type Survey, surveyOf } from "./survey.js";
+import { readTableFile } from "./table-file.js";
+import { meantCells, quoted, RowChecks, type Table, type TableRow, UNNAMED } from "./table.js";
 
 /** One atomic update has at most 999 keys, and one is the head. */
 const FIELDS_MAX = 998;
@@ -28,6 +35,8 @@ export interface Plan {
   readonly newIds: number;
   /** The columns of CSV that stay strings, but seem to have another type. */
   readonly likelyTypes: ReadonlyMap<string, ColumnType>;
+  /** The texts of CSV that stay strings, but may stand for no value. */
+  readonly likelyNulls: ReadonlySet<string>;
   readonly notes: readonly string[];
 }
 
@@ -37,7 +46,12 @@ export interface PlannedCollection {
   readonly columns: ReadonlySet<string>;
   /** Those of a CSV file that hold strings. */
   readonly textColumns: readonly string[];
-  readonly records: readonly PlannedRecord[];
+  readonly isCsv: boolean;
+  /** Whether the id of some row is a number in CSV, which a spreadsheet may have changed. */
+  readonly hasNumericIds: boolean;
+  readonly size: number;
+  /** Reads the records from the start. */
+  readonly records: () => AsyncIterable<PlannedRecord>;
 }
 
 export interface PlannedRecord {
@@ -45,76 +59,157 @@ export interface PlannedRecord {
   readonly id: string;
   readonly isNewId: boolean;
   readonly fields: ReadonlyMap<string, unknown>;
+  /** The fields before they got their types. */
+  readonly cells: ReadonlyMap<string, unknown>;
 }
 
 /** @throws UsageError naming the lines of bad rows */
 export async function planImport(
   chunks: AsyncIterable<Uint8Array>,
   options: TableOptions,
+  signal?: AbortSignal,
 ): Promise<Plan> {
   const checks = new RowChecks();
   const notes = new Notes();
-  const tables = await readTables(chunks, checks, notes);
+  const file = await readTableFile(chunks, signal);
+  checkFormat(options, file.isJson);
+  const tables = file.isJson
+    ? jsonTables(file, options, notes)
+    : [await csvTable(file, options, notes)];
+  const surveys: Survey[] = [];
+  for (const table of tables) surveys.push(await surveyOf(table, options.types, checks));
   // A bad row may be the only one that has a column.
   checks.end();
-  checkColumnsExist(tables, [...options.types.keys()], "--type");
-  const collections = tables.map((table) => collectionOf(table, options, checks));
+  checkColumnsExist(surveys, [...options.types.keys()], "--type");
+
+  const collections: PlannedCollection[] = [];
+  const likelyTypes = new Map<string, ColumnType>();
+  const likelyNulls = new Set<string>();
+  let newIds = 0;
+  for (const survey of surveys) {
+    const layout = layoutOf(survey, options, notes);
+    const collection = collectionOf(survey, layout, options);
+    newIds += await checkRecords(
+      collection,
+      layout.isIdText && options.resaved === undefined,
+      checks,
+    );
+    collections.push(collection);
+    for (const name of collection.textColumns) {
+      if (!collection.columns.has(name)) continue;
+      const { likelyType, doubtful, rounded } = survey.column(name);
+      if (likelyType !== undefined) likelyTypes.set(name, likelyType);
+      else for (const text of doubtful) likelyNulls.add(text);
+      if (rounded !== undefined && options.resaved !== false) noteRounded(name, rounded, notes);
+    }
+  }
   checks.end();
-  const records = collections.flatMap((each) => each.records);
-  const newIds = records.filter(({ isNewId }) => isNewId).length;
-  if (options.copy !== undefined && newIds < records.length) {
+  if (options.copy !== undefined && newIds < collections.reduce((sum, { size }) => sum + size, 0)) {
     const hint = "Remove the ids from the file, or import it under another prefix.";
     throw new UsageError("--copy is for rows without ids, but the file has ids.", hint);
   }
-  const likelyTypes = new Map(tables.flatMap((table) => likelyTypesOf(table, options)));
-  return { collections, newIds, likelyTypes, notes: notes.all };
+  return { collections, newIds, likelyTypes, likelyNulls, notes: notes.all };
 }
 
-async function readTables(
-  chunks: AsyncIterable<Uint8Array>,
-  checks: RowChecks,
-  notes: Notes,
-): Promise<Table[]> {
-  const { isJson, texts } = await openText(chunks);
-  let file = "";
-  for await (const text of texts) {
-    file += text;
-    if (file.length > CHARACTERS_MAX) throw tooLarge(CHARACTERS_MAX, "character");
+function noteRounded(column: string, text: string, notes: Notes): void {
+  notes.add(`Column ${quoted(column)} has ${quoted(text)}: a spreadsheet may have rounded it.`);
+}
+
+/** What the columns of a table are for. */
+interface Layout {
+  readonly idColumn: string | undefined;
+  /** Whether the ids are cells of CSV without a type. */
+  readonly isIdText: boolean;
+  readonly fieldNames: ReadonlySet<string>;
+}
+
+function layoutOf(survey: Survey, options: TableOptions, notes: Notes): Layout {
+  const { table } = survey;
+  if (options.id !== undefined) checkColumnsExist([survey], [options.id], "--id");
+  const isCsv = table.separator !== undefined;
+  const fieldNames = new Set(table.columns.keys());
+  let idColumn = options.id ?? idColumnOf(table);
+  if (isCsv && fieldNames.delete(UNNAMED) && survey.column(UNNAMED).hasCells) {
+    if (idColumn === undefined) {
+      idColumn = UNNAMED;
+      notes.add("The first column has no name. Its cells are the ids.");
+    } else if (idColumn !== UNNAMED) skipRowNumbers(survey, notes);
   }
-  return isJson ? jsonTables(file, checks) : [csvTable(file, checks, notes)];
+  if (idColumn !== undefined) fieldNames.delete(idColumn);
+  for (const [name, { line }] of table.columns)
+    if (fieldNames.has(name)) checkFieldName(name, line);
+  const isIdText = isCsv && idColumn !== undefined && survey.typeOf(idColumn) === undefined;
+  return { idColumn, isIdText, fieldNames };
 }
 
-function collectionOf(table: Table, options: TableOptions, checks: RowChecks): PlannedCollection {
-  const prefix = prefixOf(table, options.prefix);
-  if (options.id !== undefined) checkColumnsExist([table], [options.id], "--id");
-  const idColumn = options.id ?? idColumnOf(table);
+/** @throws UsageError if the first column has anything else */
+function skipRowNumbers(survey: Survey, notes: Notes): void {
+  if (!survey.column(UNNAMED).hasOnlyIntegers) {
+    const hint = "Give it a name in the header.";
+    throw new UsageError("The first column has no name, and its cells are no row numbers.", hint);
+  }
+  notes.add("The first column has no name. Its row numbers were not imported.");
+}
+
+interface CheckedCollection extends PlannedCollection {
+  readonly records: (checks?: RowChecks) => AsyncIterable<PlannedRecord>;
+}
+
+function collectionOf(survey: Survey, layout: Layout, options: TableOptions): CheckedCollection {
+  const { table, size } = survey;
+  const { idColumn, fieldNames } = layout;
+  const isCsv = table.separator !== undefined;
   const converters = new Map<string, Converter>();
   const textColumns: string[] = [];
-  for (const [name, column] of table.columns) {
-    if (name !== idColumn) checkFieldName(name, column.line);
-    const type = options.types.get(name) ?? column.type;
-    if (type !== undefined) converters.set(name, converterOf(table, name, type));
-    if (table.separator !== undefined && (type ?? "string") === "string") textColumns.push(name);
+  for (const name of table.columns.keys()) {
+    const type = survey.typeOf(name);
+    if (type !== undefined) converters.set(name, converterOf(type, survey.column(name)));
+    if (isCsv && (type ?? "string") === "string") textColumns.push(name);
   }
-  let newId: ((position: number) => string) | undefined;
-  const lines = new Map<string, number>();
-  const recordOf = (row: TableRow, position: number): PlannedRecord => {
-    const fields = converted(row, converters);
-    const ownId = idColumn === undefined ? undefined : idOf(fields.get(idColumn));
+  const read = (row: TableRow): Omit<PlannedRecord, "id" | "isNewId"> & { id?: string } => {
+    const cells = meantCells(row);
+    const fields = converted(cells, converters);
+    const id = idColumn === undefined ? undefined : idOf(fields.get(idColumn));
     if (idColumn !== undefined) fields.delete(idColumn);
-    if (ownId === undefined && options.id !== undefined)
+    if (isCsv) fields.delete(UNNAMED);
+    if (id === undefined && options.id !== undefined)
       throw new UsageError(`this row has no ${quoted(options.id)}`);
-    const id = ownId ?? (newId ??= idMaker(table, options.copy))(position);
-    if (lines.has(id)) throw new UsageError(`line ${lines.get(id)} has the id ${quoted(id)}, too`);
-    lines.set(id, row.line);
-    checkStorable(headKey(prefix, id), fields);
-    return { line: row.line, id, isNewId: ownId === undefined, fields };
+    return { line: row.line, fields, cells, ...(id !== undefined && { id }) };
   };
-  const records = table.rows.flatMap(
-    (row, position) => checks.attempt(row.line, () => recordOf(row, position)) ?? [],
-  );
-  const columns = new Set([...table.columns.keys()].filter((name) => name !== idColumn));
-  return { prefix, columns, textColumns, records };
+  let newId: ((position: number) => string) | undefined;
+  async function* records(checks = new RowChecks()): AsyncGenerator<PlannedRecord, void> {
+    let position = -1;
+    for await (const row of table.rows()) {
+      position += 1;
+      const record = checks.attempt(row.line, () => read(row));
+      if (record === undefined) continue;
+      const { line, fields, cells } = record;
+      const id = record.id ?? (newId ??= await idMaker(table, options.copy))(position);
+      yield { line, id, isNewId: record.id === undefined, fields, cells };
+    }
+  }
+  const prefix = prefixOf(table, options.prefix);
+  const hasNumericIds = isCsv && idColumn !== undefined && survey.column(idColumn).hasNumbers;
+  return { prefix, columns: fieldNames, textColumns, isCsv, hasNumericIds, size, records };
+}
+
+/** @returns how many records have new ids */
+async function checkRecords(
+  { prefix, records }: CheckedCollection,
+  mayBeRounded: boolean,
+  checks: RowChecks,
+): Promise<number> {
+  const seen = new SeenIds();
+  let newIds = 0;
+  for await (const { line, id, isNewId, fields } of records(checks)) {
+    if (isNewId) newIds += 1;
+    checks.attempt(line, () => {
+      if (mayBeRounded) checkIdNotRounded(id);
+      seen.add(id, line);
+      checkStorable(headKey(prefix, id), fields);
+    });
+  }
+  return newIds;
 }
 
 function prefixOf({ name }: Table, given: string): string {
@@ -127,13 +222,14 @@ function prefixOf({ name }: Table, given: string): string {
 }
 
 function checkColumnsExist(
-  tables: readonly Table[],
+  surveys: readonly Survey[],
   wanted: readonly string[],
   flag: string,
 ): void {
+  const tables = surveys.map(({ table }) => table);
   const names = [...new Set(tables.flatMap(({ columns }) => [...columns.keys()]))];
   const missing = wanted.find((name) => !names.includes(name));
-  if (missing === undefined || tables.every(({ rows }) => rows.length === 0)) return;
+  if (missing === undefined || surveys.every(({ size }) => size === 0)) return;
   const name = tables.length === 1 ? tables[0]?.name : undefined;
   const where = name === undefined ? "the file" : `the table ${quoted(name)}`;
   const hint = `Its columns are ${list(names.slice(0, COLUMNS_NAMED_MAX).map(quoted))}.`;
@@ -148,7 +244,7 @@ function checkFieldName(name: string, line: number): void {
 }
 
 function converted(
-  { cells }: TableRow,
+  cells: TableRow["cells"],
   converters: ReadonlyMap<string, Converter>,
 ): Map<string, unknown> {
   const fields = new Map(cells);
@@ -185,13 +281,4 @@ function inColumn<T>(name: string, work: () => T): T {
     const hint = error instanceof UsageError ? error.hint : undefined;
     throw new UsageError(`column ${quoted(name)}: ${(error as Error).message}`, hint);
   }
-}
-
-function likelyTypesOf(table: Table, { id, types }: TableOptions): [string, ColumnType][] {
-  if (table.separator === undefined) return [];
-  return [...table.columns].flatMap(([name, column]) => {
-    const isOpen = column.type === undefined && !types.has(name);
-    const type = isOpen && name !== (id ?? idColumnOf(table)) && likelyTypeOf(table, name);
-    return type ? [[name, type]] : [];
-  });
 }

@@ -12,7 +12,7 @@ import type { TableImporter } from "./table-importer.js";
 
 /** Exits with 6 if the servers have rejected a record. */
 export function tableReport(
-  { counts, rejected, plan }: TableImporter,
+  { counts, rejected, plan, resaved }: TableImporter,
   { file, elapsedMs, table }: ImportOptions & { readonly table: TableOptions },
   view: View,
 ): Report {
@@ -21,12 +21,29 @@ export function tableReport(
   const again = (options: TableOptions, ...more: string[]): string =>
     err.bold(commandLine(call, "import", [file], [...flagsOf(options), ...more]));
   const notes = [...plan.notes];
+  const typed = { ...table, types: new Map([...table.types, ...plan.likelyTypes]) };
   if (plan.likelyTypes.size > 0) {
-    const typed = { ...table, types: new Map([...table.types, ...plan.likelyTypes]) };
     notes.push(
       `These columns are strings, but seem to have other types: ${list([...plan.likelyTypes.keys()].map(quoted))}.`,
       `To convert them:  ${again(typed, "--existing", "replace")}`,
     );
+  }
+  if (plan.likelyNulls.size > 0) {
+    // With the types, or this command would undo the one above.
+    const withNulls = { ...typed, null: [...(table.null ?? []), ...plan.likelyNulls] };
+    notes.push(
+      `Cells with ${list([...plan.likelyNulls].map(quoted))} were imported as strings.`,
+      `If they stand for no value:  ${again(withNulls, "--existing", "replace")}`,
+    );
+  }
+  if (resaved.first !== undefined) {
+    const { line, column, cell, stored } = resaved.first;
+    notes.push(
+      `A spreadsheet seems to have changed ${count(resaved.count, "cell")}, so the stored values stay. Line ${line} has ${quoted(cell)} for ${quoted(stored)} in column ${quoted(column)}.`,
+    );
+    // After --resaved, that command would add a record for each changed id.
+    const asTheyAre = again({ ...table, resaved: false }, "--existing", "replace");
+    if (table.resaved === undefined) notes.push(`To write the cells as they are:  ${asTheyAre}`);
   }
   if (kept > 0) {
     notes.push(

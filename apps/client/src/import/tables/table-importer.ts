@@ -21,21 +21,21 @@ import {
 import { completePrefix } from "../../records/prefix.js";
 import { conflictsOf, fieldsOf } from "../../records/record.js";
 import type { Existing, Rejected } from "../importer.js";
+import { type Row, withHeads } from "./heads.js";
 import type { TableOptions } from "./options.js";
 import { type Plan, planImport, type PlannedCollection, type PlannedRecord } from "./plan.js";
+import { withStoredIds } from "./resaved-ids.js";
+import { ResavedCells } from "./resaved.js";
 
 const AT_ONCE = 128;
-const BATCH_RECORDS = 100;
 const REJECTED_SHOWN_MAX = 20;
 
 type Outcome = "written" | "unchanged" | "kept";
 
-interface Row extends PlannedRecord {
-  readonly hasHead: boolean;
-}
-
 interface Target extends Omit<PlannedCollection, "records"> {
   readonly collection: AnyCollection;
+  /** Whether a spreadsheet may have changed the cells. */
+  readonly mayBeResaved: boolean;
 }
 
 export class TableImporter {
@@ -43,7 +43,15 @@ export class TableImporter {
   readonly counts = { written: 0, unchanged: 0, kept: 0, rejected: 0 };
   /** The first records that the servers have rejected, for the report. */
   readonly rejected: Rejected[] = [];
-  plan: Plan = { collections: [], newIds: 0, likelyTypes: new Map(), notes: [] };
+  /** The cells that a spreadsheet seems to have changed, and whose fields stay as they are. */
+  readonly resaved = new ResavedCells();
+  plan: Plan = {
+    collections: [],
+    newIds: 0,
+    likelyTypes: new Map(),
+    likelyNulls: new Set(),
+    notes: [],
+  };
   readonly #client: Client;
   readonly #existing: Existing;
   readonly #writes = new Writes();
@@ -68,27 +76,27 @@ export class TableImporter {
     progress: (doing: string) => void,
   ): Promise<void> {
     const completed = await completePrefix(this.#client, options.prefix, signal);
-    this.plan = await planImport(chunks, { ...options, prefix: completed });
-    const total = this.plan.collections.reduce((sum, { records }) => sum + records.length, 0);
+    this.plan = await planImport(chunks, { ...options, prefix: completed }, signal);
+    const total = this.plan.collections.reduce((sum, { size }) => sum + size, 0);
     let done = 0;
-    for (const { prefix, records, ...rest } of this.plan.collections) {
-      const target = { prefix, ...rest, collection: openCollection(this.#client, prefix) };
-      await forEachParallel(this.#withHeads(prefix, records), AT_ONCE, signal, async (row) => {
-        await this.#import(target, row);
-        done += 1;
-        progress(`importing: ${count(done, "record")} (${Math.floor((100 * done) / total)} %)`);
-      });
-    }
-  }
-
-  /** Finds out with one request for each batch which records are new. */
-  async *#withHeads(prefix: string, rows: readonly PlannedRecord[]): AsyncGenerator<Row, void> {
-    for (let start = 0; start < rows.length; start += BATCH_RECORDS) {
-      const batch = rows.slice(start, start + BATCH_RECORDS);
-      const heads = batch.map(({ id }) => headKey(prefix, id));
-      const reads = await repeated(() => this.#client.readMany(heads));
-      for (const [at, row] of batch.entries())
-        yield { ...row, hasHead: reads[at]?.type !== "absent" };
+    for (const planned of this.plan.collections) {
+      const { prefix } = planned;
+      const mayBeResaved = planned.isCsv && options.resaved !== false;
+      const target = { ...planned, mayBeResaved, collection: openCollection(this.#client, prefix) };
+      // A file in CSV has one table, so this check also comes before the first write.
+      const records = mayBeResaved
+        ? await withStoredIds(this.#client, planned, options.resaved === true, signal)
+        : planned.records();
+      await forEachParallel(
+        withHeads(this.#client, prefix, records),
+        AT_ONCE,
+        signal,
+        async (row) => {
+          await this.#import(target, row);
+          done += 1;
+          progress(`importing: ${count(done, "record")} (${Math.floor((100 * done) / total)} %)`);
+        },
+      );
     }
   }
 
@@ -106,9 +114,10 @@ export class TableImporter {
     }
   }
 
-  async #put(target: Target, row: Row): Promise<Outcome> {
-    const { collection, columns } = target;
-    const record = row.hasHead ? await findRecord(collection, row.id) : undefined;
+  async #put(target: Target, given: Row): Promise<Outcome> {
+    const { collection, columns, mayBeResaved } = target;
+    const record = given.hasHead ? await findRecord(collection, given.id) : undefined;
+    const row = record && mayBeResaved ? this.resaved.restore(given, fieldsOf(record)) : given;
     if (record !== undefined && record.$deleted === undefined)
       return this.#change(target, row, record);
     // It is deleted, or the key is another program's.

@@ -2,6 +2,7 @@
 import { count, shorten } from "@vclock/toolkit/text";
 
 import { UsageError } from "../../cli/errors.js";
+import { linesOf } from "../../cli/hint.js";
 import type { ColumnType } from "../../records/column-types.js";
 import type { Separator } from "../formats/csv-rows.js";
 import { invalidLine } from "../formats/record.js";
@@ -11,8 +12,12 @@ export interface Table {
   readonly name?: string;
   /** Only in CSV. */
   readonly separator?: Separator;
+  /** In JSON, they are complete only when all rows have been read once. */
   readonly columns: ReadonlyMap<string, Column>;
-  readonly rows: readonly TableRow[];
+  /** Reads the rows from the start, and leaves out the bad ones. They are never all in memory. */
+  readonly rows: (checks?: RowChecks) => AsyncIterable<TableRow>;
+  /** The rows below the table, such as a total. They are no records. */
+  readonly footer?: readonly TableRow[];
 }
 
 export interface Column {
@@ -26,12 +31,24 @@ export interface TableRow {
   readonly line: number;
   /** By column, without the empty ones. */
   readonly cells: ReadonlyMap<string, unknown>;
+  /**
+   * The cells that stand for another text, or for no value. They are apart from `cells`, from which
+   * new ids are made, so that a flag such as `--null` does not change these ids.
+   */
+  readonly meanings?: ReadonlyMap<string, string | undefined> | undefined;
+  /** The columns whose cells may stand for no value, such as `NA` without quotes. */
+  readonly doubtful?: ReadonlySet<string> | undefined;
 }
 
-/** The whole file is in memory. With these limits, that takes up to about 2 GB. */
-export const CHARACTERS_MAX = 128_000_000;
+export type RowContent = Omit<TableRow, "line">;
+
+/** The name of a first column that has none in a CSV file: pandas and R put row names there. */
+export const UNNAMED = "";
+
+/** The ids of all rows are in memory, to find duplicates. That takes about 150 MB. */
 const ROWS_MAX = 1_000_000;
-const CELLS_MAX = 10_000_000;
+/** Enough for the largest record, even if JSON escapes each of its characters. */
+export const ROW_CHARACTERS_MAX = 8_000_000;
 const BAD_ROWS_SHOWN_MAX = 10;
 
 export function tooLarge(limit: number, noun: string): UsageError {
@@ -43,7 +60,6 @@ export class RowChecks {
   readonly #bad: { readonly line: number; readonly error: UsageError }[] = [];
   #badCount = 0;
   #rows = 0;
-  #cells = 0;
 
   /** @returns `undefined` if `work` throws a UsageError */
   attempt<T>(line: number, work: () => T): T | undefined {
@@ -58,13 +74,11 @@ export class RowChecks {
   }
 
   /** Reads the cells of a row. @throws UsageError if the file is too large */
-  row(line: number, read: () => TableRow["cells"]): TableRow[] {
-    const cells = this.attempt(line, read);
+  row(line: number, read: () => RowContent): TableRow | undefined {
+    const content = this.attempt(line, read);
     this.#rows += 1;
-    this.#cells += cells?.size ?? 0;
     if (this.#rows > ROWS_MAX) throw tooLarge(ROWS_MAX, "row");
-    if (this.#cells > CELLS_MAX) throw tooLarge(CELLS_MAX, "value");
-    return cells === undefined ? [] : [{ line, cells }];
+    return content && { line, ...content };
   }
 
   /** @throws UsageError if a row was bad */
@@ -76,9 +90,20 @@ export class RowChecks {
     const lines = bad.map(({ line, error }) => `  line ${line}: ${error.message}`);
     const more = this.#badCount > bad.length ? ["  …"] : [];
     const summary = `${count(this.#badCount, "row")} cannot be imported:`;
-    const hints = new Set(bad.map(({ error }) => error.hint));
+    const hints = new Set(bad.flatMap(({ error }) => linesOf(error.hint)));
     throw new UsageError([summary, ...lines, ...more].join("\n"), [...hints]);
   }
+}
+
+/** The cells of a row, as they are meant. */
+export function meantCells({ cells, meanings }: TableRow): ReadonlyMap<string, unknown> {
+  if (meanings === undefined) return cells;
+  const meant = new Map(cells);
+  for (const [name, text] of meanings) {
+    if (text === undefined) meant.delete(name);
+    else meant.set(name, text);
+  }
+  return meant;
 }
 
 /** A name or a cell within a message. */

@@ -1,0 +1,152 @@
+/** `vc import --records` with files that a spreadsheet has saved, and with large ones. */
+import { execFile } from "node:child_process";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { pathToFileURL } from "node:url";
+import { promisify } from "node:util";
+
+import type { Client } from "@vclock/sdk";
+import { programVersion } from "@vclock/toolkit/programs";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
+
+import { listRecords, openCollection } from "../src/records/open.js";
+import { MemoryCluster } from "./support/memory-cluster.js";
+import { runVc } from "./support/processes.js";
+
+const dir = mkdtempSync(join(tmpdir(), "vc-tables-"));
+let cluster: MemoryCluster;
+let client: Client;
+
+beforeAll(async () => {
+  cluster = await MemoryCluster.start();
+  client = await cluster.connect();
+});
+afterAll(async () => {
+  await client.close();
+  await cluster.stop();
+  rmSync(dir, { recursive: true });
+});
+
+function file(content: string | Uint8Array): string {
+  const path = join(mkdtempSync(join(dir, "file-")), "table.csv");
+  writeFileSync(path, content);
+  return path;
+}
+
+async function all(prefix: string): Promise<object[]> {
+  const records = [];
+  for await (const record of listRecords(openCollection(client, prefix)))
+    records.push({ ...record });
+  return records;
+}
+
+const replace = (prefix: string, table: string, ...flags: string[]) =>
+  cluster.vc("import", file(table), "--records", prefix, "--existing", "replace", ...flags);
+
+// On macOS, .ci/install leaves LibreOffice out.
+const isMissing = programVersion("soffice") === undefined;
+const skipped = isMissing && process.platform === "linux" ? ", SKIPPED: no LibreOffice" : "";
+
+describe.skipIf(isMissing)(`an export that LibreOffice has saved${skipped}`, () => {
+  /** With commas, quotes, UTF-8 and US English. The last option finds dates and percentages. */
+  const filter = (findsDates: boolean): string =>
+    `--infilter=CSV:44,34,76,1,,1033,false,${findsDates}`;
+  const FIELDS = {
+    zip: "01234",
+    account: "12345678901234567890",
+    version: "1.10",
+    share: "5%",
+    day: "3/4/2031",
+    time: "9:05",
+    word: "true",
+    phone: "+49301234",
+    town: "Köln",
+    sum: 0.1 + 0.2,
+    small: 1.23456789012e-7,
+    at: new Date(5),
+  };
+
+  async function resaved(prefix: string, findsDates: boolean): Promise<string> {
+    const { stdout } = await cluster.vc("export", prefix, "--records", "--csv");
+    const profile = `-env:UserInstallation=${pathToFileURL(join(dir, "profile")).href}`;
+    const conversion = [
+      "--convert-to",
+      "csv:Text - txt - csv (StarCalc):44,34,76",
+      "--outdir",
+      dir,
+    ];
+    const args = [profile, "--headless", filter(findsDates), ...conversion, file(stdout)];
+    await promisify(execFile)("soffice", args);
+    return readFileSync(join(dir, "table.csv"), "utf8");
+  }
+
+  it.each([false, true])("changes only the edited cell (finds dates: %s)", async (findsDates) => {
+    const prefix = `cells-${findsDates}/`;
+    await openCollection(client, prefix).insert({ id: "a", title: "old", ...FIELDS });
+    const saved = await resaved(prefix, findsDates);
+    expect(saved).not.toContain("01234\n");
+    const { stderr } = await replace(prefix, saved.replace("old", "new"));
+    expect(await all(prefix)).toEqual([{ id: "a", title: "new", ...FIELDS }]);
+    expect(stderr).toContain("--no-resaved");
+  });
+
+  it("adds no records for the ids that it has changed", async () => {
+    const ids = ["007", "12345678901234567890", "8"];
+    await openCollection(client, "ids/").insertMany(ids.map((id) => ({ id, title: "old" })));
+    const edited = (await resaved("ids/", false)).replaceAll("old", "new");
+    expect(await replace("ids/", edited)).toMatchObject({ code: 2, stdout: "" });
+    expect(await all("ids/")).toEqual(ids.map((id) => ({ id, title: "old" })));
+    await replace("ids/", edited, "--resaved");
+    expect(await all("ids/")).toEqual(ids.map((id) => ({ id, title: "new" })));
+  });
+});
+
+describe("cells that a spreadsheet may have changed", () => {
+  it("make no conflict, and are written with --no-resaved", async () => {
+    await replace("zip/", "id,zip\na,01234");
+    await cluster.vc("import", file("id,zip\na,1234"), "--records", "zip/", "--existing", "add");
+    expect(await all("zip/")).toEqual([{ id: "a", zip: "01234" }]);
+    await replace("zip/", "id,zip\na,1234", "--no-resaved");
+    expect(await all("zip/")).toEqual([{ id: "a", zip: "1234" }]);
+  });
+
+  it("stop the import if they are ids, unless the file also has the stored id", async () => {
+    await replace("agents/", "id\n007");
+    expect((await replace("agents/", "id\n7")).stderr).toContain('changed the id "007" to "7"');
+    await replace("agents/", "id\n007\n7");
+    expect(await all("agents/")).toEqual([{ id: "007" }, { id: "7" }]);
+  });
+
+  it.each([
+    ["1.23457E+19", "a spreadsheet saves both"],
+    ["2.23457E+19", "no record fits"],
+  ])("are not matched on a guess: %s", async (id, message) => {
+    await replace("long/", "id\n12345678901234567890\n12345678901234567891");
+    expect((await replace("long/", `id\n${id}`, "--resaved")).stderr).toContain(message);
+    expect(await all("long/")).toHaveLength(2);
+  });
+});
+
+it("--encoding reads the CSV of Excel, as records and as keys", async () => {
+  const path = file(Buffer.from("key;value\r\nK\xf6ln;5 \x80\r\n", "latin1"));
+  expect((await cluster.vc("import", path)).stderr).toContain("--encoding windows-1252");
+  await cluster.vc("import", path, "--encoding", "windows-1252");
+  await cluster.vc("import", path, "--encoding", "windows-1252", "--records", "e/", "--id", "key");
+  expect(await client.get("Köln")).toBe("5 €");
+  expect(await all("e/")).toEqual([{ id: "Köln", value: "5 €" }]);
+  expect((await cluster.vc("import", path, "--encoding", "excel")).code).toBe(2);
+});
+
+// A fifth of the rows in a fifth of 512 MB. The last row is bad, which saves the time of the
+// writes.
+it.each([
+  ["CSV", "id,a,b,c,d\n", (id: string) => `${id},Zoë — ${id},x,1.5,2031-12-31\n`],
+  ["JSON", "", (id: string) => `{"id":"${id}","a":"Zoë — ${id}","b":"x","c":1.5,"d":[]}\n`],
+])("200,000 rows of %s are checked in a heap of 100 MB", async (_, header, row) => {
+  const ids = Array.from({ length: 200_000 }, (_each, at) => String(at).padStart(36, "x"));
+  const env = { ...cluster.env, NODE_OPTIONS: "--max-old-space-size=100" };
+  const table = header + [...ids, ids[0] ?? ""].map(row).join("");
+  const { code, stderr } = await runVc(["import", "-", "--records", "large/"], env, table);
+  expect([code, stderr]).toEqual([2, expect.stringContaining("too. Nothing was imported.")]);
+});
