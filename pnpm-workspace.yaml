@@ -7,6 +7,7 @@ packages:
 # A published package depends on a range with ~, so that users get fixes without a release of ours.
 catalog:
   "@arethetypeswrong/cli": 0.18.5
+  "@babel/core": 7.29.21
   "@changesets/cli": 2.31.1
   "@changesets/parse": 0.4.3
   "@clack/prompts": ~1.9.0
@@ -40,6 +41,7 @@ catalog:
   "@types/ws": 8.18.2
   ajv: 8.21.0
   axe-core: 4.14.1
+  babel-plugin-react-compiler: 1.0.0
   cross-spawn: ~7.0.6
   diff: 9.0.0
   dockerfile-utils: 0.16.3

@@ -15,7 +15,11 @@ const PAGE = /^docs\/(?:start|apps|services|operate|reference|internals)\//;
 const COLLECTION = /^docs\/internals\/(?:clocks|decisions)\/(?!README)/;
 const FOR_APPS = /^(?:docs\/apps\/|docs\/start\/(?!first-cluster)|packages\/(?:local|dev)\/README)/;
 const FOR_USERS = /^(?:docs\/(?!internals|guides)|(?:packages|apps)\/[^/]+\/README|README)/;
-const ABOUT_RELEASES = new Set(["docs/operate/upgrades.md", "docs/reference/compatibility.md"]);
+const ABOUT_RELEASES = new Set([
+  "docs/apps/upgrades.md",
+  "docs/operate/upgrades.md",
+  "docs/reference/compatibility.md",
+]);
 
 /** Text that some files must not have. */
 const MISPLACED = [
@@ -30,7 +34,7 @@ const MISPLACED = [
     reason: "only docs/start/install.md says this",
   },
   {
-    pattern: /\b(?:c742ba8|727507a|403efd15|0f7aec17|c9607f31)\b/,
+    pattern: /\b(?:c742ba8|727507a|403efd15|0f7aec17|c9607f31|456d6ca8)\b/,
     isChecked: (file) => FOR_USERS.test(file) && !ABOUT_RELEASES.has(file),
     reason: "earlier releases belong in docs/operate/upgrades.md",
   },

@@ -274,10 +274,15 @@ export function checkLayers(file, source) {
 
 const deviceLayers = ["records", "text", "files", "spaces", "presence"];
 /** These files may use every layer. */
-const layerAdapters = new Set(["react.ts", "tanstack.ts"]);
+const layerAdapters = new Set(["react.ts", "react-hook-form.ts", "tanstack.ts"]);
 
 /** All that the layers of a device may import of their package, apart from their own folder. */
-const forDeviceLayers = new Set(["foundation/index.js", "api.js", "check-options.js"]);
+const forDeviceLayers = new Set([
+  "foundation/index.js",
+  "api.js",
+  "check-options.js",
+  "use-until-unmount.js",
+]);
 
 /** The imports by which the layers of a device get round the foundation, as messages. */
 export function checkFoundation(file, source) {

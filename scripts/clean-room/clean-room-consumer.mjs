@@ -5,13 +5,14 @@ const active = new Set(["@vclock/server/main", "@vclock/replica/conformance"]);
 
 /**
  * The types of unstorage need those of all its drivers, so they compile only with `skipLibCheck`.
- * Those of Yjs and TanStack DB need the types of a browser. The plugin needs Vite.
+ * Those of Yjs, TanStack DB and react-hook-form need the types of a browser. The plugin needs Vite.
  */
 const unchecked = new Set([
   "@vclock/dev/vite",
   "@vclock/unstorage",
   "@vclock/local/yjs",
   "@vclock/local/tanstack",
+  "@vclock/local/react-hook-form",
 ]);
 
 /** What code may import: `@vclock/clock`, `@vclock/clock/vector`, … */

@@ -162,6 +162,17 @@ it("never has an old server erase for a dry run, or against --shared keep", asyn
   expect(erased).toHaveLength(1);
 });
 
+it("vc doctor warns of a prefix that all users share, without the access file", async () => {
+  const { team, vc } = await start();
+  const file = JSON.parse(readFileSync(team.accessFile, "utf8"));
+  file.issuers.app.write = ["orgs/{cliam:org}/"];
+  writeFileSync(team.accessFile, JSON.stringify(file));
+  await vi.waitFor(async () => {
+    const { stdout } = await vc("doctor");
+    expect(stdout.match(/cliam:org/g)).toHaveLength(1);
+  }, 30_000);
+});
+
 it("warns of the bans and the data of a renamed issuer", async () => {
   const { team, cluster, vc } = await start();
   expect((await vc("doctor")).stdout).not.toContain("no issuer of that name");

@@ -261,6 +261,9 @@ it("changes only the given fields of an issuer, and writes no file that servers 
 
   const literal = await issuer("--write", "{app:config}/");
   expect(literal).toMatchObject({ code: 0, stderr: expect.stringContaining("{claim:NAME}") });
+  const asJson = await issuer("--write", "{app:config}/", "--json");
+  expect(asJson.stderr).toContain("{claim:NAME}");
+  expect(JSON.parse(asJson.stdout).warnings).toEqual([expect.stringContaining("{app:config}/")]);
   const findings = await checkIssuers(
     { users: {}, issuers: { app: entry() } },
     dirname(env["VC_ACCESS_FILE"] ?? ""),

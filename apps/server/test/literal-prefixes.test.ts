@@ -15,6 +15,9 @@ const LIKE_CLAIMS = [
   "orgs/{app_metadata.org}/",
   "teams/{https://app.example/team}/",
   "groups/{cognito:groups}/{sub}/",
+  "firms/{org-id}/",
+  "clubs/{cliam:club-id}/",
+  "homes/$uid/",
 ];
 
 it("is literal, and the server warns if it looks like a claim", async () => {
@@ -39,6 +42,17 @@ it("is literal, and the server warns if it looks like a claim", async () => {
   const warned = (): unknown[] =>
     lines.filter(({ event }) => event === "literal-prefix").map(({ prefix }) => prefix);
   expect(warned()).toEqual(LIKE_CLAIMS);
-  await access.write({}, { app: { ...app, write: ["{a.b}/"] } });
+  const rules = {
+    "cards/$id/approvals/": { role: "admin" },
+    "cards/": { role: "reader" },
+  } as const;
+  await access.write(
+    { anonymous: { monitor: true } },
+    { app: { ...app, write: ["{a.b}/"], rules } },
+  );
   await waitFor("a warning after the reload", () => warned().includes("{a.b}/"));
+  const literal = ["{a.b}/", "cards/$id/approvals/"];
+  expect(warned().slice(LIKE_CLAIMS.length)).toEqual(literal);
+  const { literalPrefixes } = (await ask(server, "/status")).body as { literalPrefixes?: unknown };
+  expect(literalPrefixes).toMatchObject(literal.map((prefix) => ({ issuer: "app", prefix })));
 });

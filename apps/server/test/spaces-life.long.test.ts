@@ -71,6 +71,22 @@ describe.each(STAMPING_HOSTS)("at a %s", (kind) => {
     );
   });
 
+  it("a listing of the members has a joiner once, and one of the space has all keys", async () => {
+    const { host, socket, get } = await start(kind);
+    await set(await socket("owner"), invitation("link"), "writer");
+    expect(await join(await socket("bob"), "link")).toBe("ok");
+    const prefix = `${SPACE}members/`;
+    const ofBob = (keys: string[]) => keys.filter((key) => key.includes("bob"));
+    for (const client of [host.root, await socket("reader")])
+      expect(ofBob(await keysUnder(client, prefix))).toEqual([member("bob")]);
+    for (const path of ["keys?", "keys?values=true&", "changes?since=beginning&once=true&"]) {
+      const text = await (await get("owner", `/v1/${path}prefix=${query(prefix)}`)).text();
+      expect([text.includes("app:bob"), text.includes("ceiling")], path).toEqual([true, false]);
+    }
+    const all = [member("bob"), `${member("bob")}/ceiling`];
+    expect(ofBob(await keysUnder(host.root, SPACE))).toEqual(all);
+  });
+
   it("each member has a profile and presence of a limited size, and cannot write another's", async () => {
     const { socket } = await start(kind);
     const [reader, admin] = [await socket("reader"), await socket("admin")];

@@ -96,6 +96,11 @@ export interface LocalStatus {
   readonly error: Failure | undefined;
   /** Only during a long download, such as the first sync. Reads show it when it is complete. */
   readonly progress?: Progress | undefined;
+  /**
+   * The name that the servers have given the user, such as `app:ann`, as in `$author` and in the
+   * members of a space. It is absent until the copy has connected once, and then known offline too.
+   */
+  readonly user?: string | undefined;
 }
 
 /** A version that this copy had, and that the servers have lost. Reads do not show it. */

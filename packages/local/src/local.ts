@@ -1,5 +1,6 @@
 /** Checks the app's calls, and passes them to the foundation. */
 import { VALUE_BYTES_MAX } from "@vclock/protocol";
+import { placeholderIn } from "@vclock/protocol/internal";
 import {
   BadRequestError,
   type Data,
@@ -89,7 +90,7 @@ export async function openLocal<T>(options: Given<T>): Promise<Local> {
     throw new InvalidOptionError(`prefixes must list 1 to ${PREFIXES_MAX} prefixes`);
   if (afterReset !== "keep" && afterReset !== "resend")
     throw new InvalidOptionError('afterReset must be "keep" or "resend"');
-  const prefixes = [...new Set(given.map(checkPrefix))];
+  const prefixes = [...new Set(given.map(checkCopied))];
   const moves = checkMoves(options.move, prefixes);
   const agent = "@vclock/local";
   const { network, values } = await openParts({ ...options, timeoutMs, agent });
@@ -277,7 +278,7 @@ export class LocalCopy implements Local {
   }
 
   async follow(prefix: string): Promise<void> {
-    const more = { followed: [checkPrefix(prefix)], mayEvict: true };
+    const more = { followed: [checkCopied(prefix)], mayEvict: true };
     const step = (draft: Draft): boolean => lease(draft, this.#engine.own, Date.now(), more);
     if (!(await this.#foundation.step(step, "edit"))) throw tooManyPrefixes();
     if (this.prefixes.get(prefix) === "denied") this.#engine.retry();
@@ -318,6 +319,7 @@ export class LocalCopy implements Local {
     await this.#engine.close();
     // A later save may still be writing its content.
     await this.#foundation.drained();
+    this.#foundation.unloadNotes?.clear();
     await this.#engine.removeFiles();
   }
 
@@ -326,6 +328,13 @@ export class LocalCopy implements Local {
     const { prefixes } = this.#engine;
     if (!prefixes.some((own) => own.startsWith(prefix))) checkWithin(prefixes, prefix);
   }
+}
+
+/** A copy of `users/*` would stay empty without a word. */
+function checkCopied(prefix: string): string {
+  const placeholder = placeholderIn(checkPrefix(prefix));
+  if (placeholder) console.warn(`vclock: in the prefix ${prefix}, ${placeholder} is literal text.`);
+  return prefix;
 }
 
 function tooManyPrefixes(): InvalidOptionError {

@@ -4,7 +4,7 @@
  *
  * @packageDocumentation
  */
-import { ClosedError, type Data, type Entry, type ReadResult } from "@vclock/sdk";
+import type { Data, Entry, ReadResult } from "@vclock/sdk";
 import {
   type DependencyList,
   useCallback,
@@ -16,17 +16,16 @@ import {
 } from "react";
 import type { Local, LocalStatus } from "./api.js";
 import { compareKeys, foundationOf } from "./foundation/index.js";
-import {
-  type Draft,
-  type LocalCollection,
-  type MaybeValidRecord,
-  NoRecordError,
-  type QueryWithInvalid,
-  type RecordQuery,
-  type StoredRecord,
+import type {
+  LocalCollection,
+  MaybeValidRecord,
+  QueryWithInvalid,
+  RecordQuery,
+  StoredRecord,
 } from "./records/api.js";
 import type { Records } from "./records/collection.js";
 import type { Query } from "./records/query.js";
+import { useUntilUnmount } from "./use-until-unmount.js";
 
 const NOT_OPEN: LocalStatus = {
   online: false,
@@ -38,8 +37,8 @@ const NOT_OPEN: LocalStatus = {
 
 /**
  * Opens a copy in the browser, and closes it when the component unmounts or is hot-reloaded, or
- * when a dependency changes. `undefined` until it is open, and on a server. If it cannot be opened,
- * the component throws that error.
+ * when a dependency changes. It stays open while `<Activity>` hides the component. `undefined`
+ * until it is open, and on a server. If it cannot be opened, the component throws that error.
  *
  * @param open returns `undefined` to open nothing, as while the user is signed out
  * @example
@@ -49,14 +48,15 @@ export function useLocal(
   open: () => Promise<Local> | undefined,
   dependencies: DependencyList,
 ): Local | undefined {
-  const [opened, setOpened] = useState<{ local: Local; dependencies: DependencyList }>();
+  const [opened, setOpened] = useState<{ local: Local; key: object }>();
+  const key = useMemo(() => ({}), dependencies);
   const closed = useRef<Promise<unknown>>(Promise.resolve());
-  useEffect(() => {
+  useUntilUnmount(() => {
     let isActive = true;
     // Some storages can be open only once, so the previous copy closes first.
     const opening = closed.current.then(() => (isActive ? open() : undefined));
     opening.then(
-      (local) => isActive && local && setOpened({ local, dependencies }),
+      (local) => isActive && local && setOpened({ local, key }),
       (error: unknown) =>
         isActive &&
         setOpened(() => {
@@ -65,11 +65,10 @@ export function useLocal(
     );
     return () => {
       isActive = false;
-      setOpened(undefined);
       closed.current = opening.then((local) => local?.close()).catch(() => {});
     };
-  }, dependencies);
-  return opened && isSame(opened.dependencies, dependencies) ? opened.local : undefined;
+  }, key);
+  return opened?.key === key ? opened.local : undefined;
 }
 
 /**
@@ -119,7 +118,7 @@ export function usePrefix<T = Data>(
   return shown?.local === local && shown?.prefix === prefix ? shown.entries : undefined;
 }
 
-/** Whether the copy is online, how many changes are waiting, and when it last synced. */
+/** Whether the copy is online, how many changes wait, when it last synced, and who its user is. */
 export function useStatus(local: Local | undefined): LocalStatus {
   const subscribe = useCallback(
     (changed: () => void) => local?.onEvent(changed) ?? (() => {}),
@@ -292,83 +291,11 @@ export function useConflicts(
   return useList(collection as Records | undefined, query, []).records;
 }
 
-/**
- * A draft of a record, for a form. `undefined` until the first read, and `null` while there is no
- * such record. If the record is deleted later, the draft stays, and its `record` is `undefined`.
- *
- * The component renders again after each change, but the draft is always the same object: give a
- * memoized child `draft.values`. Unmounting does not save, and `save` still works after it.
- *
- * @example
- * const draft = useDraft(cards, id);
- * <input value={draft.values.title} onChange={(e) => draft.set({ title: e.target.value })} />
- */
-export function useDraft<T, Input>(
-  collection: LocalCollection<T, Input> | undefined,
-  id: string | undefined,
-): Draft<T, Input> | null | undefined {
-  const store = (collection as Records | undefined)?.table.store;
-  const source = useMemo(() => new DraftSource(collection, id), [store, collection?.prefix, id]);
-  // React renders the changes of such a store at once, so a controlled input keeps its caret.
-  const { draft, error } = useSyncExternalStore(source.subscribe, source.read, source.read);
-  if (error !== undefined) throw error;
-  return draft;
-}
-
-/** Keeps a draft open while React subscribes to it. */
-class DraftSource<T, Input> {
-  /** A new object after each change. */
-  #state: { readonly draft?: Draft<T, Input> | null; readonly error?: Error } = {};
-
-  constructor(
-    readonly collection: LocalCollection<T, Input> | undefined,
-    readonly id: string | undefined,
-  ) {}
-
-  readonly read = () => this.#state;
-
-  readonly subscribe = (render: () => void): (() => void) => {
-    const { collection, id } = this;
-    if (collection === undefined || id === undefined) return () => {};
-    const show = (draft: Draft<T, Input> | null): void => {
-      this.#state = { draft };
-      render();
-    };
-    const follow = (draft: Draft<T, Input>): (() => void) => {
-      const stop = draft.subscribe(() => show(draft));
-      show(draft);
-      return () => {
-        stop();
-        draft.close();
-      };
-    };
-    // React subscribes again when it shows a hidden component, which must keep its edits.
-    if (this.#state.draft) return follow(this.#state.draft);
-    let isWaiting = true;
-    const open = async (): Promise<void> => {
-      const draft = await collection.draft(id);
-      if (!isWaiting) return draft.close();
-      isWaiting = false;
-      stop();
-      stop = follow(draft);
-    };
-    const fail = (error: Error): void => {
-      if (!isWaiting || error instanceof ClosedError) return;
-      this.#state = error instanceof NoRecordError ? { draft: null } : { error };
-      render();
-    };
-    let stop = collection.subscribe(() => void open().catch(fail), { id, includeInvalid: true });
-    return () => {
-      isWaiting = false;
-      stop();
-    };
-  };
-}
-
 function isSame(a: DependencyList, b: DependencyList): boolean {
   return a.every((each, at) => Object.is(each, b[at]));
 }
 
+export { useDraft } from "./records/draft/use-draft.js";
 export { type ShownFile, useFile } from "./files/use-file.js";
 export { type ShownPresence, usePresence } from "./presence/use-presence.js";
 export { type ShownMember, type ShownSpaces, useMembers, useSpaces } from "./spaces/hooks.js";

@@ -8,7 +8,15 @@ import { flushSync } from "react-dom";
 import { createRoot } from "react-dom/client";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { z } from "zod";
-import { useConflicts, useDraft, useRecordList, useRecords } from "../src/react.js";
+import { foundationOf } from "../src/foundation/index.js";
+import {
+  useConflicts,
+  useDraft,
+  useLocal,
+  useRecordList,
+  useRecords,
+  useSpaces,
+} from "../src/react.js";
 import { collection } from "../src/records.js";
 import { annAndBob, conflictsOf, todosOf } from "./support/records.js";
 import { accessFileOf, eventually, open, startWorld } from "./support/world.js";
@@ -53,7 +61,7 @@ describe("useDraft", () => {
     draft.set({ title: "rye" });
     await todos.delete("1");
     await hook.until({ record: undefined, values: { title: "rye" } });
-    expect(hook.now()).toBe(draft);
+    expect(hook.now()?.save).toBe(draft.save);
   });
 
   test("renders each change at once, and follows other fields", async () => {
@@ -70,7 +78,9 @@ describe("useDraft", () => {
     await hook.until({ title: "rye", done: true });
     await draft.save();
     await hook.until({ title: "rye", done: true, isDirty: false });
-    expect(new Set(hook.results.flatMap((each) => each?.draft ?? [])).size).toBe(1);
+    expect(hook.now()?.draft).not.toBe(draft);
+    expect(draft.values).toBe(hook.now()?.draft.values);
+    expect(new Set(hook.results.flatMap((each) => each?.draft.set ?? [])).size).toBe(1);
   });
 
   test("never returns the draft of another id, or one that it has closed", async () => {
@@ -116,6 +126,48 @@ describe("useDraft", () => {
     await todos.update("1", { done: true });
     hook.show(undefined);
     await hook.until({ title: "rye", done: true });
+  });
+
+  test("keeps its edits while it is hidden with its copy and spaces, which close at the end", async () => {
+    const closed: string[] = [];
+    const hook = render(() => {
+      const local = useLocal(() => withTodos("bread").then((each) => each.local), []);
+      const { spaces } = useSpaces(local, { list: "a/spaces/" });
+      const draft = useDraft(local && spaces && todosOf(local), "1");
+      return draft && { local, draft, ...draft.values };
+    });
+    const { local, draft } = await hook.until({ title: "bread" });
+    foundationOf(local!).closed.addEventListener("abort", () => closed.push("copy"));
+    draft.set({ title: "rye" });
+    hook.show(undefined, "hidden");
+    await todosOf(local!).update("1", { done: true });
+    hook.show(undefined);
+    await hook.until({ title: "rye", done: true });
+    hook.show(undefined, "hidden");
+    expect(closed).toEqual([]);
+    hook.unmount();
+    await eventually(() => expect(closed).toEqual(["copy"]));
+  });
+
+  test("saves from a cleanup before its copy closes", async () => {
+    const saves: Promise<void>[] = [];
+    const root = createRoot(document.createElement("div"));
+    onTestFinished(() => root.unmount());
+    const Form = () => {
+      const local = useLocal(() => withTodos("bread").then((each) => each.local), []);
+      const { set, save } = useDraft(local && todosOf(local), "1") ?? {};
+      useEffect(() => {
+        if (!set || !save) return undefined;
+        set({ title: "rye" });
+        // Not in an event, so React runs the cleanup some time after it has removed the form.
+        setTimeout(() => root.render(null));
+        return () => void saves.push(save());
+      }, [set, save]);
+      return null;
+    };
+    root.render(h(Form));
+    await eventually(() => expect(saves).toHaveLength(1));
+    await expect(saves[0]).resolves.toBeUndefined();
   });
 
   test("closes every draft that it opens", async () => {

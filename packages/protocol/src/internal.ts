@@ -11,7 +11,12 @@ export { inexactNumber, replaceNumbers } from "./values/json-text.js";
 export * from "./values/marked-values.js";
 export * from "./devices/receipts.js";
 export { CLIENT_REQUESTS } from "./schema/requests.js";
-export { refusesReserved, RESERVED_MESSAGE, withDetail } from "./legacy/details.js";
+export {
+  lacksSpaceFeature,
+  refusesReserved,
+  RESERVED_MESSAGE,
+  withDetail,
+} from "./legacy/details.js";
 export {
   checkPacked,
   fits64Bits,
@@ -25,6 +30,7 @@ export * from "./messages/capabilities.js";
 export * from "./connection/websocket.js";
 export * from "./connection/jwt.js";
 export { hasPrefix, isWithin, sharedLength, unsplit } from "./base/key-prefix.js";
+export { placeholderIn } from "./base/placeholder.js";
 export { hasPart, tagOf } from "./base/part-of.js";
 export {
   DEVICE_PREFIXES_MAX,

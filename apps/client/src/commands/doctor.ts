@@ -10,7 +10,7 @@ import { checkCluster } from "../doctor/cluster.js";
 import { checkReleases } from "../status/releases.js";
 import { checkConfiguration, type Configuration } from "../doctor/configuration.js";
 import type { Finding } from "../status/finding.js";
-import { checkMissingIssuers } from "../doctor/issuers.js";
+import { checkServersIssuers } from "../doctor/issuers.js";
 import { checkMachine, machineFacts } from "../doctor/machine.js";
 import { checkMergeRules, withRunningRules } from "../doctor/merge-rules.js";
 import { checkPages } from "../doctor/pages.js";
@@ -126,7 +126,7 @@ export default class Doctor extends VcCommand {
         : checkCluster(servers, before, after, isProtected(security, pages), pages)),
       ...checkReleases(after),
       ...checkMergeRules(pages),
-      ...(await checkMissingIssuers(pages, files)),
+      ...(await checkServersIssuers(pages, files)),
       ...(isUp ? checkProtection(pages) : []),
     ];
     return { findings, call: { ...withRunningRules(local.call, pages), workers } };

@@ -28,10 +28,11 @@ export async function checkIssuers(
 }
 
 /**
- * Warns of issuers that servers still have bans or data of, but that are gone from their file.
+ * Warns of mistakes in the access files of the servers, which this machine may not have: literal
+ * prefixes, and issuers that are gone although the servers have their bans or data.
  * @param found what the check of this machine has reported already
  */
-export async function checkMissingIssuers(
+export async function checkServersIssuers(
   pages: readonly PageReport[],
   found: readonly Finding[],
 ): Promise<Finding[]> {
@@ -39,9 +40,14 @@ export async function checkMissingIssuers(
   const named = (kind: "bans" | "data"): string[] => [
     ...new Set(pages.flatMap(({ missingIssuers }) => missingIssuers?.[kind] ?? [])),
   ];
-  return [...named("bans").map(banWarning), ...named("data").map(dataWarning)]
-    .filter(({ message }) => found.every((each) => each.message !== message))
-    .map(({ message, hint }) => findingsOf("cluster").warning("missing-issuer", message, hint));
+  const missing = [...named("bans").map(banWarning), ...named("data").map(dataWarning)];
+  const literal = pages.flatMap(({ literalPrefixes = [] }) => literalPrefixes);
+  const hints = new Map(literal.map(({ message, hint }) => [message, hint]));
+  const { warning } = findingsOf("cluster");
+  return [
+    ...Array.from(hints, ([message, hint]) => warning("issuer", message, hint)),
+    ...missing.map(({ message, hint }) => warning("missing-issuer", message, hint)),
+  ].filter(({ message }) => found.every((each) => each.message !== message));
 }
 
 async function checkKeys(name: string, entry: IssuerEntry, folder: string): Promise<Finding> {

@@ -1,5 +1,6 @@
 /** Reads the members and the links of a space, as servers judge them. */
 import {
+  ceilingKey,
   ceilingOf,
   DELETED,
   INVITATIONS,
@@ -78,7 +79,10 @@ export class Members {
     const prefix = this.#space.space + INVITATIONS;
     for await (const { key, versions } of client.entries(prefix, { signal })) {
       const role = weakestRole(asStored(versions)) ?? "none";
-      if (role === "none" || !versions.every(({ user }) => this.#mayInvite(user))) continue;
+      const valid = await Promise.all(
+        versions.map(({ user }) => this.#mayInvite(client, signal, user)),
+      );
+      if (role === "none" || valid.includes(false)) continue;
       const ttlMs = Math.max(...versions.map((each) => each.ttlMs ?? Infinity));
       const expires = ttlMs === Infinity ? null : new Date(Date.now() + ttlMs).toISOString();
       links.push({ key, role, createdBy: versions.at(-1)?.user ?? null, expires });
@@ -86,9 +90,13 @@ export class Members {
     return links;
   }
 
-  #mayInvite(user = ""): boolean {
+  async #mayInvite(client: Client, signal: AbortSignal, user = ""): Promise<boolean> {
     const { space, owner } = this.#space;
     if (!isMemberName(user) || (user === owner && !this.hasSteppedDown)) return true;
+    // A listing of the members leaves out their ceilings.
+    const key = ceilingKey(space, user);
+    if (!this.#stored.has(key))
+      this.#stored.set(key, (await client.read(key, { signal })).versions);
     return ceilingOf(space, user, this.#versionsOf) === "admin";
   }
 

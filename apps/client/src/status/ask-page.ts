@@ -28,6 +28,8 @@ export interface PageStatus {
   readonly clockSkewMs?: Readonly<Record<string, number>>;
   /** Issuers that its access file lacks, although it has bans or data of their users. */
   readonly missingIssuers?: Readonly<Record<"bans" | "data", readonly string[]>>;
+  /** The prefixes and rules in its access file that only look as if they had a placeholder. */
+  readonly literalPrefixes?: readonly { readonly message: string; readonly hint: string }[];
   /** Only workers have a site. */
   readonly site?: WorkerSite;
 }

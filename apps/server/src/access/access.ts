@@ -17,7 +17,7 @@ import { Recent } from "./recent.js";
 import type { Guarded } from "./rules.js";
 import { readKeyFile } from "./sign-in/key-file.js";
 import { Keyring } from "./sign-in/keyring.js";
-import { prefixWarnings } from "./subject.js";
+import { type PrefixWarning, prefixWarnings } from "./sign-in/literal-prefixes.js";
 import { UNRESTRICTED, type User } from "./user.js";
 import { UserLimits } from "./user-limits.js";
 
@@ -98,8 +98,8 @@ export class Access {
       },
       log,
     });
-    this.#warnOfPrefixes(this.#file.value);
-    this.#file.onChange((list) => this.#warnOfPrefixes(list));
+    this.#warnOfPrefixes();
+    this.#file.onChange(() => this.#warnOfPrefixes());
   }
 
   /** `undefined` without an access file. */
@@ -112,11 +112,16 @@ export class Access {
     return this.#file?.isStale === true;
   }
 
-  #warnOfPrefixes({ issuers }: AccessList): void {
-    for (const [issuer, entry] of issuers) {
-      for (const { prefix, message, hint } of prefixWarnings(issuer, entry))
-        this.#parts.log.warn({ event: "literal-prefix", issuer, prefix }, `${message} ${hint}`);
-    }
+  /** The prefixes and rules of issuers that only look as if they had a placeholder. */
+  get literalPrefixes(): (PrefixWarning & { readonly issuer: string })[] {
+    return [...(this.list?.issuers ?? [])].flatMap(([issuer, entry]) =>
+      prefixWarnings(issuer, entry).map((warning) => Object.assign(warning, { issuer })),
+    );
+  }
+
+  #warnOfPrefixes(): void {
+    for (const { issuer, prefix, message, hint } of this.literalPrefixes)
+      this.#parts.log.warn({ event: "literal-prefix", issuer, prefix }, `${message} ${hint}`);
   }
 
   /**

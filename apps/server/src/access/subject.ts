@@ -6,7 +6,7 @@
  */
 import { KEY_PERMISSIONS, type KeyPermission } from "./user.js";
 
-type Permissions = Partial<Record<KeyPermission, readonly string[]>>;
+export type Permissions = Partial<Record<KeyPermission, readonly string[]>>;
 
 export type Claims = Readonly<Record<string, unknown>>;
 
@@ -19,7 +19,6 @@ export const LONGEST_SUBJECT: string = "x".repeat(190);
 const PLACEHOLDER = /\{(?:sub|claim:([^{}\s]{1,200}))\}/;
 /** A mistake in or around a placeholder, such as `{email}` or a second `{sub}`. */
 const BAD_PLACEHOLDER = /\{(?:\w+\}|claim:)/;
-const LIKE_A_CLAIM = /\{(?:\w+(?:[.:][a-z_]\w*)*\}|https?:\/\/|claim:)/i;
 
 /** A prefix, cut at its placeholder. */
 interface Template {
@@ -45,7 +44,7 @@ export function textBeforePlaceholder(prefix: string): string {
   return templateOf(prefix)?.stem ?? prefix;
 }
 
-function textsAroundPlaceholder(prefix: string): string[] {
+export function textsAroundPlaceholder(prefix: string): string[] {
   const template = templateOf(prefix);
   return template === undefined ? [prefix] : [template.stem, template.rest];
 }
@@ -59,23 +58,6 @@ export function isTemplate(prefix: string): boolean {
   const template = templateOf(prefix);
   if (textsAroundPlaceholder(prefix).some((text) => BAD_PLACEHOLDER.test(text))) return false;
   return template === undefined || (template.stem !== "" && /^[/:}]/.test(template.rest));
-}
-
-/**
- * Warnings for the prefixes of an issuer in which plain text looks like the name of a claim, such
- * as `orgs/{app_metadata.org}/`. They are valid, because a tag can look the same.
- */
-export function prefixWarnings(
-  issuer: string,
-  entry: Permissions,
-): { readonly prefix: string; readonly message: string; readonly hint: string }[] {
-  return [...new Set(prefixesOf(entry))]
-    .filter((prefix) => textsAroundPlaceholder(prefix).some((text) => LIKE_A_CLAIM.test(text)))
-    .map((prefix) => ({
-      prefix,
-      message: `The prefix ${JSON.stringify(prefix)} of issuer ${issuer} has literal text in braces, which is the same for all users.`,
-      hint: "If you mean a claim, write {claim:NAME}.",
-    }));
 }
 
 /** Whether a value can stand for a claim in all of these prefixes. */

@@ -20,6 +20,7 @@ import {
 import {
   isReceiptKey,
   isReceiptsListing,
+  isUnlisted,
   isWrite,
   prefixesOf,
   sharedLength,
@@ -123,7 +124,11 @@ export function visible(
 ): ClientReply | undefined {
   if (reply.type === "keysReply") return visiblePage(user, request as KeysRequest, reply);
   if (reply.type === "changesReply") {
-    const changes = reply.changes.filter(({ key }) => may(user, "watch", key));
+    // A device compares digests with the server, so it needs every key.
+    const { prefix, device } = request as ChangesRequest;
+    const changes = reply.changes.filter(
+      ({ key }) => may(user, "watch", key) && (device !== undefined || !isUnlisted(key, prefix)),
+    );
     return changes.length === reply.changes.length ? reply : { ...reply, changes };
   }
   if (reply.type === "traceReply") {
@@ -147,7 +152,8 @@ function visiblePage(user: User, request: KeysRequest, reply: KeysReply): KeysRe
     return undefined;
   }
   const [part, next] = partsLeft(user, request);
-  return after === undefined && next !== undefined ? { ...reply, after: lastKey(part) } : reply;
+  const page = { ...reply, keys: keys.filter(({ key }) => !isUnlisted(key, request.prefix)) };
+  return after === undefined && next !== undefined ? { ...page, after: lastKey(part) } : page;
 }
 
 /** The parts that a listing has not finished: at least the last one. */

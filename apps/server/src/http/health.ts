@@ -23,8 +23,14 @@ const routes = [
   }),
   route("GET /status", {
     need: "monitor",
-    run: ({ services }) =>
-      json(200, { ...services.describe(), missingIssuers: services.usage.missingIssuers() }),
+    run({ services }) {
+      const { literalPrefixes } = services.access;
+      return json(200, {
+        ...services.describe(),
+        missingIssuers: services.usage.missingIssuers(),
+        ...(literalPrefixes.length > 0 && { literalPrefixes }),
+      });
+    },
   }),
   route("GET /metrics", {
     need: "monitor",

@@ -12,18 +12,23 @@ import type { LostRole } from "../device/membership/review.js";
 import type { Undone } from "../device/outbox/traces.js";
 import type { Outcome } from "../device/outbox/tracking.js";
 import type { Page } from "../query/reader.js";
+import type { UnloadNotes } from "../storage/unload-notes.js";
 import type { RequestChannel } from "./channel.js";
 import type { FileQueue } from "./files.js";
 
 export interface Foundation extends Transactional {
   /** Whether the copy syncs at all. */
   readonly hasServers: boolean;
+  /** Whether it is connected to a server from before profiles and step-downs. */
+  readonly hasOlderServer: boolean;
   /** Fires when the copy closes. */
   readonly closed: AbortSignal;
   readonly channel: RequestChannel;
   /** Covers the cut and the confirmed changes, for a request through the channel. */
   readonly session: VersionVector;
   readonly files: FileQueue;
+  /** Only for a copy in the browser's IndexedDB. `destroy` removes them. */
+  readonly unloadNotes: UnloadNotes | undefined;
   /**
    * Whether a write of this key through the channel would overtake the removal of a member, which
    * an earlier transaction has made (A-6), or the servers have lost (A-11).

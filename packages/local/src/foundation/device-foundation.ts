@@ -18,6 +18,7 @@ import type { Draft } from "../device/state.js";
 import { versionsOf } from "../device/view.js";
 import { type Page, Reader } from "../query/reader.js";
 import type { StepKind } from "../storage/database.js";
+import { UnloadNotes } from "../storage/unload-notes.js";
 import type { Engine } from "../sync/engine.js";
 import type {
   Foundation,
@@ -39,6 +40,7 @@ export class DeviceFoundation implements Foundation {
   readonly engine: Engine;
   readonly reader: Reader;
   readonly files: DeviceFileQueue;
+  readonly unloadNotes: UnloadNotes | undefined;
   readonly #writer: Writer;
   readonly #housekeeper: Housekeeper;
   readonly #queue = new TransactionQueue();
@@ -52,6 +54,8 @@ export class DeviceFoundation implements Foundation {
     this.#writer = new Writer(engine, values, outcomes);
     this.#housekeeper = new Housekeeper(engine);
     this.files = new DeviceFileQueue(engine, (step, kind) => this.step(step, kind));
+    const { storage } = engine.options;
+    this.unloadNotes = typeof storage === "string" ? new UnloadNotes(storage) : undefined;
     engine.onChange = (rows) => {
       outcomes.changed(rows);
       this.reader.changed(rows);
@@ -66,6 +70,10 @@ export class DeviceFoundation implements Foundation {
 
   get hasServers(): boolean {
     return this.engine.options.servers > 0;
+  }
+
+  get hasOlderServer(): boolean {
+    return this.engine.monitor.hasOlderServer;
   }
 
   get closed(): AbortSignal {

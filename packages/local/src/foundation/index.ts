@@ -3,6 +3,7 @@ export type * from "./api.js";
 export type * from "./channel.js";
 export type { Undone } from "../device/outbox/traces.js";
 export type { Outcome } from "../device/outbox/tracking.js";
+export type { UnloadNote } from "../storage/unload-notes.js";
 export { clientTransactions } from "./client.js";
 export type * from "./files.js";
 export { foundationOf, isLocal } from "./lookup.js";

@@ -114,6 +114,7 @@ export interface InvalidRecord {
 export interface RecordQuery<T> {
   /** Only the record with this id. */
   readonly id?: string | undefined;
+  /** Selects the records for which it returns `true`. It must not be asynchronous. */
   readonly where?: ((record: StoredRecord<T>) => boolean) | undefined;
   /** Start after this id, in the direction of the listing. */
   readonly after?: string | undefined;
@@ -136,6 +137,14 @@ export interface QueryWithInvalid<T> extends Omit<RecordQuery<T>, "where" | "ord
   readonly orderBy?: (keyof T & string) | ((record: MaybeValidRecord<T>) => unknown) | undefined;
 }
 
+export interface DraftOptions {
+  /**
+   * Stores each change at once. An edit that fails the schema stays in the draft, with its reason
+   * in `errors`, and does not hold up the other fields.
+   */
+  readonly autosave?: boolean | undefined;
+}
+
 /**
  * The edits of one record that are not saved yet, as in a form. It saves only the fields that were
  * set, and a value that the user had not seen stays as a conflict. In a local copy, the other
@@ -152,6 +161,8 @@ export interface Draft<T, Input = T> {
   readonly record: StoredRecord<T> | undefined;
   /** Whether some edits are not saved. Those of a save that the servers reject count again. */
   readonly isDirty: boolean;
+  /** By field: why autosave has not stored an edit, or why the servers have rejected it. */
+  readonly errors: { readonly [Field in keyof Input]?: VclockError };
   /**
    * Changes `values` at once. Pass only the fields that the user has changed; `undefined` removes
    * one. Only `save` checks them.
@@ -215,6 +226,8 @@ export interface Collection<T, Input = T> {
    * Starts to edit a record. Close the draft when the form closes.
    * @throws {NoRecordError}
    */
+  draft(id: string, options?: DraftOptions): Promise<Draft<T, Input>>;
+  /** The same without options. As the last overload, it is what `Parameters` and mocks see. */
   draft(id: string): Promise<Draft<T, Input>>;
   /**
    * Writes the fields that differ from the record. `undefined` removes a field.

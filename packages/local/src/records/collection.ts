@@ -8,6 +8,7 @@ import type {
   Collection,
   CollectionOptions,
   Draft,
+  DraftOptions,
   FieldVersion,
   InvalidRecord,
   LocalCollection,
@@ -17,7 +18,8 @@ import { apply, applySeparately, type Change } from "./write/apply.js";
 import { insert, newId, purge, remove, restore, upsert } from "./write/changes.js";
 import { idIn, isForeign } from "./model/authors.js";
 import { type AnyRecord, decode, fieldVersion } from "./model/decode.js";
-import { openDraft } from "./draft.js";
+import { openDraft } from "./draft/draft.js";
+import { takeOverNotes } from "./draft/handover.js";
 import { FieldsView } from "./model/fields.js";
 import { Form, tick } from "./model/form.js";
 import { type Listener, LiveQuery } from "./live.js";
@@ -54,6 +56,7 @@ export function collection(
   const table = tableOf(store, prefix, options);
   // Before any change, because an earlier release may have made edits that need a rescue.
   table.foundation?.declareCollection(table.prefix, false);
+  takeOverNotes(table);
   // Vue does not wrap a frozen object in a proxy, through which private fields would throw.
   return Object.freeze(new Records(table));
 }
@@ -129,7 +132,7 @@ export class Records {
   }
 
   async *list(query: Query = {}): AsyncGenerator<AnyRecord, void, undefined> {
-    checkQuery(query);
+    checkQuery(this.table, query);
     if (query.orderBy !== undefined) {
       const records: AnyRecord[] = [];
       for await (const record of this.list(unordered(query))) records.push(record);
@@ -157,8 +160,8 @@ export class Records {
     }
   }
 
-  draft(id: string): Promise<Draft<Fields>> {
-    return openDraft(this.table, id);
+  draft(id: string, options?: DraftOptions): Promise<Draft<Fields>> {
+    return openDraft(this.table, id, options);
   }
 
   async update(record: Target, fields: object): Promise<void> {
@@ -202,7 +205,7 @@ export class Records {
   }
 
   live(listener: Listener, given: Query = {}): LiveQuery {
-    checkQuery(given);
+    checkQuery(this.table, given);
     const query = { ...given };
     if (query.orderBy === undefined) return new LiveQuery(this.table, query, listener);
     let shown: readonly AnyRecord[] | undefined;

@@ -8,7 +8,7 @@ import { type AnyRecord, decode } from "./model/decode.js";
 import type { Form } from "./model/form.js";
 import { rescueAfterRead } from "./write/rescue.js";
 import { checkId, compareIds, readRecordsWith, type Stored } from "./model/stored.js";
-import type { Table } from "./model/table.js";
+import { type Table, warn, warnOfPath } from "./model/table.js";
 import { own } from "./model/values.js";
 
 export interface Query extends RecordQuery<Fields> {
@@ -23,7 +23,7 @@ export interface Query extends RecordQuery<Fields> {
 }
 
 /** @throws {InvalidOptionError | InvalidKeyError} */
-export function checkQuery(query: Query): void {
+export function checkQuery(table: Table, query: Query): void {
   const known = [
     "id",
     "where",
@@ -36,12 +36,16 @@ export function checkQuery(query: Query): void {
   ];
   const ofTools = { stopsAt: undefined, neverWrites: undefined };
   checkOptions(isPlainObject(query) ? { ...query, ...ofTools } : query, ...known);
-  const { limit, id, after, orderBy } = query;
+  const { limit, id, after, orderBy, where } = query;
+  if (typeof (where ?? Boolean) !== "function")
+    throw new InvalidOptionError("where must be a function, such as (todo) => !todo.done");
   if (limit !== undefined) checkCount(limit, "limit");
   for (const each of [id, after]) if (each !== undefined) checkId(each);
   if (orderBy === undefined) return;
   if (typeof orderBy !== "string" && typeof orderBy !== "function")
     throw new InvalidOptionError("orderBy must be the name of a field, or a function");
+  if (typeof orderBy === "string")
+    warnOfPath(table, "orderBy", orderBy, "Pass a function that returns the nested value.");
   const hint = "To get more records, raise the limit.";
   if (after !== undefined)
     throw new InvalidOptionError("after does not work with orderBy", { hint });
@@ -71,9 +75,16 @@ export async function select(
   if (decoded === undefined) return undefined;
   const { record, invalid } = decoded;
   if (invalid === undefined || includeInvalid)
-    return (where?.(record) ?? true) ? record : undefined;
+    return matches(table, where, record) ? record : undefined;
   queueMicrotask(() => table.onInvalid(invalid));
   return undefined;
+}
+
+/** As in `Array.filter`, any falsy result leaves a record out, such as that of an absent field. */
+function matches(table: Table, where: Query["where"], record: AnyRecord): boolean {
+  const result: unknown = where ? where(record) : true;
+  if (result instanceof Promise) warn(table, "where is asynchronous, so it selects every record.");
+  return Boolean(result);
 }
 
 /** What a query with `orderBy` has to read. */

@@ -85,6 +85,8 @@ export interface Space {
   /**
    * Replaces this user's profile in this space. Readers may do that too. If the copy has the same
    * profile already, nothing is written.
+   *
+   * @throws {OutdatedServerError} if the copy is connected to a server without profiles
    */
   setProfile(profile: Profile): Promise<void>;
   /**
@@ -115,6 +117,7 @@ export interface Space {
   /**
    * Makes the owner an admin for good, and gives all admins the owner's rights.
    * @throws {BadRequestError} unless another member is an admin
+   * @throws {OutdatedServerError} if the copy is connected to a server without step-downs
    */
   stepDown(): Promise<void>;
   /**

@@ -1,7 +1,8 @@
 /** The React hooks for spaces and their members. */
-import { useEffect, useMemo, useState } from "react";
+import { useMemo, useState } from "react";
 import type { Local } from "../api.js";
 import { foundationOf } from "../foundation/index.js";
+import { useUntilUnmount } from "../use-until-unmount.js";
 import type { Profile, Space, Spaces, SpacesOptions } from "./api.js";
 import { openSpaces } from "./spaces.js";
 
@@ -20,14 +21,14 @@ const NOT_OPEN: ShownSpaces = { spaces: undefined, all: undefined };
  * const { spaces, all } = useSpaces(local, { list: "users/ann/spaces/" });
  */
 export function useSpaces(local: Local | undefined, options: SpacesOptions): ShownSpaces {
-  const [opened, setOpened] = useState<{ local: Local; name: string; shown: ShownSpaces }>();
-  const name = JSON.stringify(options);
-  useEffect(() => {
+  const [opened, setOpened] = useState<{ key: object; shown: ShownSpaces }>();
+  const key = useMemo(() => ({}), [local, JSON.stringify(options)]);
+  useUntilUnmount(() => {
     if (local === undefined) return undefined;
     let isActive = true;
     const follow = (spaces: Spaces): Spaces => {
       const show = (): void => {
-        if (isActive) setOpened({ local, name, shown: { spaces, all: spaces.all } });
+        if (isActive) setOpened({ key, shown: { spaces, all: spaces.all } });
       };
       spaces.subscribe(show);
       show();
@@ -42,11 +43,10 @@ export function useSpaces(local: Local | undefined, options: SpacesOptions): Sho
     const opening = openSpaces(local, options).then(follow, fail);
     return () => {
       isActive = false;
-      setOpened(undefined);
       void opening.then((spaces) => spaces?.close());
     };
-  }, [local, name]);
-  return opened?.local === local && opened?.name === name ? opened.shown : NOT_OPEN;
+  }, key);
+  return opened?.key === key ? opened.shown : NOT_OPEN;
 }
 
 /** A member of a space. Without a profile, their `name` is `user`. */

@@ -10,7 +10,13 @@ import {
   STEPPED_DOWN,
   weakestRole,
 } from "@vclock/protocol/internal";
-import { BadRequestError, InvalidOptionError, NotAllowedError, remove } from "@vclock/sdk";
+import {
+  BadRequestError,
+  InvalidOptionError,
+  NotAllowedError,
+  OutdatedServerError,
+  remove,
+} from "@vclock/sdk";
 import { isEqual } from "@vclock/sdk/internal";
 import { checkOptions } from "../check-options.js";
 import { checkProfile, profileIn, type Write } from "../foundation/index.js";
@@ -59,8 +65,9 @@ export class SpaceNow implements Space {
     const key = profileKey(this.prefix, this.#roster.user);
     // The role is unknown while the space loads, as right after a join.
     if (this.#roster.state() === "denied" && !this.#role) throw this.#denial("members");
-    if (!isEqual(profileIn(this.#parts.foundation.peek(key)), profile))
-      await write(this.#parts, [[key, profile]]);
+    if (isEqual(profileIn(this.#parts.foundation.peek(key)), profile)) return;
+    this.#demandNewServer("profiles");
+    await write(this.#parts, [[key, profile]]);
   }
 
   async invite(options: InviteOptions): Promise<string> {
@@ -114,6 +121,7 @@ export class SpaceNow implements Space {
       const hint = 'Call setRole(user, "admin") first.';
       throw new BadRequestError("The owner can step down only if there is another admin", { hint });
     }
+    this.#demandNewServer("step-downs");
     await write(this.#parts, [[this.prefix + STEPPED_DOWN, heir]], { usesReserve: true });
   }
 
@@ -183,6 +191,13 @@ export class SpaceNow implements Space {
   #demandAdmin(): void {
     if (this.#role !== "owner" && this.#role !== "admin")
       throw this.#denial("the owner and admins");
+  }
+
+  /** Offline, the device cannot know. The change is then rejected later, with the same code. */
+  #demandNewServer(feature: string): void {
+    if (!this.#parts.foundation.hasOlderServer) return;
+    const message = `The server runs an earlier release, without ${feature}`;
+    throw new OutdatedServerError(message, { hint: "Upgrade all servers." });
   }
 
   #denial(who: string): NotAllowedError {

@@ -8,6 +8,7 @@ import type { Pair } from "../device/key-order.js";
 import type { SyncStatus } from "../device/machine/io.js";
 import { firstHold } from "../device/membership/holds.js";
 import type { Meta } from "../device/meta.js";
+import { ANONYMOUS } from "../device/owner.js";
 import { faultOf, type PrefixState, stateOf } from "../device/prefixes.js";
 import type { Failure, Row, State } from "../device/state.js";
 import { rejectedChange } from "../query/set-aside.js";
@@ -32,6 +33,10 @@ export class Monitor {
   #meta: Meta | undefined;
   /** The serials of the rejected changes that listeners know of. */
   readonly #rejected = new Set<number>();
+
+  get hasOlderServer(): boolean {
+    return this.#syncStatus.hasOlderServer === true;
+  }
 
   /** @returns removes the listener */
   listen(listener: (event: LocalEvent) => void): () => void {
@@ -75,7 +80,16 @@ export class Monitor {
         meta,
         prefixes.filter((each) => !meta.followed.includes(each)),
       );
-    const status = { online, error, pending, rejected, syncedAt, ...(progress && { progress }) };
+    const { user = ANONYMOUS } = meta.owner;
+    const status = {
+      online,
+      error,
+      pending,
+      rejected,
+      syncedAt,
+      ...(progress && { progress }),
+      ...(user !== ANONYMOUS && { user }),
+    };
     if (isSame && isEqual(status, this.status)) return;
     this.status = status;
     this.emit({ type: "status", status });

@@ -1,8 +1,16 @@
 import { expect, it } from "vitest";
 import { TLS_REQUIRED, type Refusal } from "../messages/hello.js";
-import { withDetail } from "./details.js";
+import { lacksSpaceFeature, withDetail } from "./details.js";
 
 const saying = (message: string): Refusal => ({ type: "refusal", code: "busy", message });
+
+it.each([
+  [true, '".stepped-down" is not the name of an end user, such as app:ann'],
+  [true, '"app:bob/profile" is not the name of an end user, such as app:ann'],
+  [false, '"bob" is not the name of an end user, such as app:ann'],
+])("a server that lacks a feature of spaces: %s for %s", (isOlder, message) => {
+  expect(lacksSpaceFeature({ message })).toBe(isOlder);
+});
 
 it.each([
   ["in-conflict", "the key has several values: resolve the conflict first"],

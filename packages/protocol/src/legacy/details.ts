@@ -44,6 +44,19 @@ export function refusesReserved({ message }: Pick<Reported, "message">): boolean
   return message.includes(RESERVED_MESSAGE);
 }
 
+/**
+ * Older servers take the key of a profile or a step-down for that of a member. Newer ones refuse a
+ * step-down while they hold an older format.
+ */
+const LACKS_SPACE_FEATURE =
+  /^"(?:\.stepped-down|[^"]+\/profile)" is not the name of an end user|^step-downs and deletions of spaces need format/;
+
+/** Whether a server has refused a profile or a step-down only because it needs an upgrade. */
+export function lacksSpaceFeature({ message }: Pick<Reported, "message">): boolean {
+  // oxlint-disable-next-line vclock/no-error-text -- older servers send nothing else
+  return LACKS_SPACE_FEATURE.test(message);
+}
+
 /** Adds the `detail` that a server of this release would have sent, unless the error has one. */
 export function withDetail<E extends Reported>(error: E): E {
   if (error.detail !== undefined) return error;

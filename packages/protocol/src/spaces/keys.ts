@@ -79,6 +79,14 @@ export function isCeiling(key: string): boolean {
   return CEILING.test(pathAmongMembers(key) ?? "");
 }
 
+/**
+ * Whether a listing leaves a key out. A backend that lists `members/` would count a ceiling as a
+ * second member. Any other prefix has them, so that an export of a space is complete.
+ */
+export function isUnlisted(key: string, prefix: string): boolean {
+  return hasPath(prefix, MEMBERS) && isCeiling(key);
+}
+
 /** Whether a key is this path in a space. Most keys cost no match. */
 export function hasPath(key: string, path: string): boolean {
   return key.endsWith(path) && spaceKeyOf(key)?.path === path;

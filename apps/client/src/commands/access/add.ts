@@ -1,3 +1,4 @@
+import { placeholderIn } from "@vclock/protocol/internal";
 import { ANONYMOUS, KEY_PERMISSIONS, type UserEntry } from "@vclock/server/access";
 import { statAny } from "@vclock/toolkit/stat";
 import { shellWord } from "@vclock/toolkit/text";
@@ -86,8 +87,10 @@ export default class AccessAdd extends VcCommand {
       (added) => this.show(name, added),
     );
     const user = userOf(document, name);
+    for (const one of KEY_PERMISSIONS)
+      for (const note of (flags[one] ?? []).flatMap((each) => noteOn(one, each)))
+        this.ui.note(note);
     this.ui.rest({
-      notes: KEY_PERMISSIONS.flatMap((one) => (flags[one] ?? []).flatMap((p) => noteOn(one, p))),
       remarks: [
         `${name}${name === ANONYMOUS ? " (every client without a token)" : ""} may ${permissionsOf(user)}.`,
         ...(token === undefined
@@ -139,7 +142,13 @@ function isOutputEmptyFile(): boolean {
 
 /** Warns about a trailing asterisk, which is a wildcard in other systems but literal here. */
 function noteOn(permission: string, prefix: string): readonly string[] {
-  if (!prefix.endsWith("*")) return [];
+  const placeholder = placeholderIn(prefix);
+  if (!prefix.endsWith("*"))
+    return placeholder
+      ? [
+          `${shellWord(prefix)} covers only keys with the text ${placeholder} in them: a prefix is no pattern.`,
+        ]
+      : [];
   const word = shellWord(prefix.replace(/(?<!\*)\*+$/, ""));
   return [
     `${shellWord(prefix)} covers only keys with the asterisk in them. For all keys that start with the text before it, use --${permission} ${word}.`,

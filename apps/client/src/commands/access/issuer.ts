@@ -99,12 +99,13 @@ export default class AccessIssuer extends VcCommand {
       (each) => `${each.message} ${each.hint}`,
     );
     if (!isNew && entry?.issuer !== present.issuer) warnings.push(providerWarning(name, entry));
+    // Even with --json: a script that sets up an issuer would otherwise hide a shared prefix.
+    for (const warning of warnings) this.ui.note(this.ui.view.err.yellow(warning));
     this.print({
-      document: { name, issuer: entry, isNew },
+      document: { name, issuer: entry, isNew, ...(warnings.length > 0 && { warnings }) },
       text: [`each user of ${name} may ${permissionsOf(user)}`, ...ruleLines(name, entry)].join(
         "\n",
       ),
-      notes: warnings.map((warning) => this.ui.view.err.yellow(warning)),
       remarks: [
         `The keys of ${name} are at ${entry?.jwks ?? entry?.keyFile}.`,
         isNewFile

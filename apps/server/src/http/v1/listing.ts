@@ -1,5 +1,5 @@
 /** `GET /v1/keys`: one page of keys, with their values or as one level of a tree if requested. */
-import { pastPrefix } from "@vclock/protocol/internal";
+import { isUnlisted, pastPrefix } from "@vclock/protocol/internal";
 import { may, type User, visibleParts } from "../../access/user.js";
 import { denial } from "../../access/visible.js";
 import { keysOfAll } from "../../telemetry/site-status.js";
@@ -113,7 +113,9 @@ async function list(
       const contexts = keys.map(({ context }) => context);
       const names = [...keys.map(({ key }) => key), after ?? ""];
       const leftSpaceOf = await unfiltered.findLeft(names, contexts);
-      const shown = keys.filter(({ key }) => leftSpaceOf(key) === undefined);
+      const shown = keys.filter(
+        ({ key }) => leftSpaceOf(key) === undefined && !isUnlisted(key, range.prefix),
+      );
       const skipped = leftSpaceOf(after ?? "");
       const next = skipped === undefined ? after : pastPrefix(skipped.area);
       const result = { keys: shown.map((each) => entryDocument(user, each)), after: next };

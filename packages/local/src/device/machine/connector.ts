@@ -89,6 +89,11 @@ export class Connector {
     return isBusy ? undefined : this.#connection;
   }
 
+  /** Whether the server is from before profiles and step-downs. Streams came with these. */
+  get hasOlderServer(): boolean {
+    return this.#connection?.hasStreams === false;
+  }
+
   /** Whether a denial means that the user lacks the permission, and not just a token. */
   get isSignedIn(): boolean {
     return this.#connection?.isSignedIn === true && this.token?.failure === undefined;

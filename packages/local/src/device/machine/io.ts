@@ -96,6 +96,8 @@ export interface SyncStatus {
   readonly online: boolean;
   readonly error: Failure | undefined;
   readonly progress: Progress | undefined;
+  /** Whether it is connected to a server from before profiles and step-downs. */
+  readonly hasOlderServer?: true;
 }
 
 export interface RunnerEffects {

@@ -87,6 +87,7 @@ export class Machine {
     const { isOnline: online, progress } = this.#puller;
     const parts = [this.#connector, this.#puller, this.#pusher, this.#waits, this.#access];
     const error = this.#core.storeError ?? parts.find((part) => part.error)?.error;
-    return { online, error, progress };
+    const { hasOlderServer } = this.#connector;
+    return { online, error, progress, ...(hasOlderServer && { hasOlderServer }) };
   }
 }

@@ -1,5 +1,5 @@
 /** What becomes of a push that a server refuses. @see SPEC.md D-2, D-7 */
-import { memberOf, spaceKeyOf } from "@vclock/protocol/internal";
+import { lacksSpaceFeature, memberOf, spaceKeyOf } from "@vclock/protocol/internal";
 import { forgetSpares } from "../cut/spares.js";
 import { localDot } from "../meta.js";
 import { type Change, type Draft, type Failure, groupsOf } from "../state.js";
@@ -15,7 +15,7 @@ import {
   unsend,
 } from "./outcome.js";
 import { inFlight } from "./push.js";
-import { isRemoval, isRestriction } from "./removals.js";
+import { isDeletion, isRemoval, isRestriction } from "./removals.js";
 import { isLibraryWriteBack } from "./write-back.js";
 
 /**
@@ -47,7 +47,7 @@ export function refused(
   // A rescue or a resend does not wait for room, because the user's changes would wait behind it.
   const givesWay = isAlone && isLibraryWriteBack(first) && !isRestriction(first);
   if (error.detail !== "quota" || givesWay) {
-    if (isAlone) rejectGroup(draft, changes, error);
+    if (isAlone) rejectGroup(draft, changes, isDeletion(first) ? error : explained(error));
     return undefined;
   }
   dropValues(draft, changes, sentAtMs);
@@ -69,6 +69,13 @@ export function splitBatch(draft: Draft, sent: Sending, error: Failure, sentAtMs
   if (first !== undefined && first.receipt === undefined)
     noteRepeat(draft, { number: sent.push, print: 0, dot: localDot(draft.meta, first) });
   refused(draft, sent, error, sentAtMs);
+}
+
+/** A deletion has an explanation of its own, in `endings.ts`. */
+function explained(error: Failure): Failure {
+  if (!lacksSpaceFeature(error)) return error;
+  const message = `The servers need an upgrade for this change. They say: ${error.message}`;
+  return { code: "VC_OUTDATED_SERVER", message };
 }
 
 function rejectGroup(draft: Draft, group: readonly Change[], error: Failure): void {

@@ -1,5 +1,11 @@
 /** The settings of a collection, from the app's options. */
-import { type Fields, headKey, isFields, isReserved } from "@vclock/protocol/internal";
+import {
+  type Fields,
+  headKey,
+  isFields,
+  isReserved,
+  placeholderIn,
+} from "@vclock/protocol/internal";
 import { type Access, InvalidOptionError } from "@vclock/sdk";
 import { checkCount, checkPrefix } from "@vclock/sdk/internal";
 import type { Local } from "../../api.js";
@@ -16,6 +22,8 @@ import { checkId } from "./stored.js";
 import { copyOf } from "./values.js";
 
 const UNDO_MS = 30 * 24 * 3_600_000;
+/** Such as `meta.tags`, `rows[0]`, `meta/tags`, `*`, or `-createdAt` for an order. */
+const LIKE_PATH = /[.[/*]|^-/;
 const MERGES: ReadonlySet<unknown> = new Set<FieldMerge>(["set", "fields", "latest"]);
 
 export interface Table extends Pick<CollectionOptions<unknown>, "schema" | "upgrade"> {
@@ -58,7 +66,7 @@ export function tableOf(
     console.warn(`vclock: left out the record ${headKey(prefix, id)}. ${reason}`);
   const defaults = mapOf(copyOf(options.defaults), "defaults", "an object of fields", isFields);
   for (const id of defaults.keys()) checkId(id);
-  return {
+  const table: Table = {
     ...storeOf(store),
     prefix: checkPrefix(prefix),
     schema,
@@ -71,6 +79,24 @@ export function tableOf(
     defaults,
     onInvalid: options.onInvalid ?? print,
   };
+  // `followRecords` takes a star.
+  const placeholder = placeholderIn(others.length > 0 ? prefix.replace("*", "") : prefix);
+  if (placeholder) warn(table, `${placeholder} is literal text, and stands for no other.`);
+  for (const field of table.merge.keys())
+    warnOfPath(table, "merge", field, "To merge a nested value, make it a field of the record.");
+  for (const field of table.storedAs.keys())
+    warnOfPath(table, "storedAs", field, "To rename a nested value, use upgrade.");
+  for (const id of defaults.keys())
+    if (id.includes("*")) warn(table, `defaults applies only to the id "${id}": it is no pattern.`);
+  return table;
+}
+
+/** Options name the fields of a record, so `"meta.tags"` would do nothing without a word. */
+export function warnOfPath(table: Table, option: string, name: string, hint: string): void {
+  // A field may have such a name. Standard Schema lists no fields, but Zod and Valibot do.
+  const { shape, entries } = table.schema as { shape?: object; entries?: object };
+  if (!LIKE_PATH.test(name) || Object.hasOwn(shape ?? entries ?? {}, name)) return;
+  warn(table, `${option} takes "${name}" as the name of one field, and not as a path. ${hint}`);
 }
 
 /** Prints each message once, because an autosave would repeat it with every keystroke. */

@@ -5,31 +5,49 @@
  * @see SPEC.md C-9
  */
 import { type Fields, headKey } from "@vclock/protocol/internal";
-import { failureOf } from "../foundation/index.js";
-import type { Draft } from "./api.js";
-import { apply } from "./write/apply.js";
-import type { AnyRecord } from "./model/decode.js";
-import type { Wish } from "./write/edits.js";
-import { isField } from "./model/fields.js";
-import { type Attempt, Form, tick } from "./model/form.js";
-import { select } from "./query.js";
-import { earlierChanges, fieldsOf } from "./model/schema.js";
-import { checkId, readRecord } from "./model/stored.js";
-import { type Table, warn } from "./model/table.js";
-import { noRecord } from "./write/target.js";
-import { checkSameId, save } from "./write/update.js";
-import { copyOf, isSame, own, patched } from "./model/values.js";
+import { InvalidOptionError, type VclockError } from "@vclock/sdk";
+import { checkOptions } from "../../check-options.js";
+import { FailureError, failureOf } from "../../foundation/index.js";
+import type { Draft, DraftOptions } from "../api.js";
+import { apply } from "../write/apply.js";
+import type { AnyRecord } from "../model/decode.js";
+import type { Wish } from "../write/edits.js";
+import { contentOf, FieldsView, isField } from "../model/fields.js";
+import { type Attempt, Form, tick } from "../model/form.js";
+import { select } from "../query.js";
+import { earlierChanges, fieldsOf } from "../model/schema.js";
+import { checkId, readRecord } from "../model/stored.js";
+import { type Table, warn } from "../model/table.js";
+import { isDeletedSince } from "../write/recent.js";
+import { noRecord } from "../write/target.js";
+import { checkSameId, save } from "../write/update.js";
+import { copyOf, isSame, own, patched, withPropertiesOf } from "../model/values.js";
+import { Autosave } from "./autosave.js";
+import type { Unsaved } from "./handover.js";
 
 const ONLY_CHANGED = "Set only the fields that the user has changed.";
 
-/** @throws {NoRecordError} */
-export async function openDraft(table: Table, id: string): Promise<Draft<Fields>> {
+/** @throws {NoRecordError | InvalidOptionError} */
+export async function openDraft(
+  table: Table,
+  id: string,
+  options: DraftOptions = {},
+): Promise<Draft<Fields>> {
+  const { autosave = false } = checkDraftOptions(options);
   const key = headKey(table.prefix, checkId(id));
   await earlierChanges(table, key);
   const record = await read(table, id, undefined);
   if (record === undefined) throw noRecord({ key });
   // Vue does not wrap a frozen object in a proxy, through which private fields would throw.
-  return Object.freeze(new RecordDraft(table, record));
+  return Object.freeze(new RecordDraft(table, record, autosave));
+}
+
+/** @throws {InvalidOptionError} */
+export function checkDraftOptions(options: DraftOptions): DraftOptions {
+  checkOptions(options, "autosave");
+  if (typeof (options.autosave ?? false) === "boolean") return options;
+  const hint = "It stores each change at once, and needs no delay.";
+  throw new InvalidOptionError("autosave must be true or false", { hint });
 }
 
 async function read(
@@ -52,8 +70,11 @@ class RecordDraft implements Draft<Fields> {
   /** The edits that a save is storing, and the last one of each field that it has taken. */
   readonly #saving = new Map<Wish, Promise<void>>();
   readonly #saved = new Map<string, Wish>();
-  /** The saved strings that the schema has changed. */
-  readonly #typed = new Map<string, { readonly value: string; readonly stored: unknown }>();
+  /** The saved values that the schema has changed. */
+  readonly #typed = new Map<string, { readonly value: unknown; readonly stored: unknown }>();
+  /** By field. An error stays while the user types on, until the field is saved or reset. */
+  readonly #errors = new Map<string, VclockError>();
+  readonly #autosave: Autosave | undefined;
   /** The value of each field when the app last set it, or when the draft was opened. */
   #passed: Fields;
   /** The record as it was last read. It stays when the record is deleted, or becomes invalid. */
@@ -64,16 +85,18 @@ class RecordDraft implements Draft<Fields> {
   #seen: Form;
   readonly #opened: Form;
   #values: Fields | undefined;
+  #shownErrors: Draft<Fields>["errors"] = {};
   #refreshing: Promise<void> = Promise.resolve();
   #unwatch: (() => void) | undefined;
 
-  constructor(table: Table, record: AnyRecord) {
+  constructor(table: Table, record: AnyRecord, autosave: boolean) {
     this.id = record.id;
     this.#table = table;
     this.#latest = record;
     this.#opened = this.#form;
     this.#seen = this.#form;
     this.#passed = this.#form.opened.shown;
+    this.#autosave = autosave ? this.#startAutosave() : undefined;
     this.#follow();
   }
 
@@ -81,7 +104,7 @@ class RecordDraft implements Draft<Fields> {
     this.#seen = this.#form;
     if (this.#values !== undefined) return this.#values;
     const shown = Object.entries(this.#latest).filter(([name]) => isField(name));
-    for (const field of this.#typed.keys()) shown.push([field, this.#shown(field)]);
+    for (const field of this.#typed.keys()) shown.push([field, copyOf(this.#shown(field))]);
     const edits = Array.from(this.#edits.values(), ({ field, value }) => [field, copyOf(value)]);
     return (this.#values = patched(Object.fromEntries(shown), Object.fromEntries(edits) as Fields));
   }
@@ -93,6 +116,10 @@ class RecordDraft implements Draft<Fields> {
 
   get isDirty(): boolean {
     return this.#edits.size > 0;
+  }
+
+  get errors(): Draft<Fields>["errors"] {
+    return this.#shownErrors;
   }
 
   readonly set = (given: object): void => {
@@ -121,19 +148,14 @@ class RecordDraft implements Draft<Fields> {
         });
     }
     this.#passed = patched(this.#passed, fields);
+    if (changed.length > 0) this.#autosave?.changed();
     this.#changed();
   };
 
   readonly save = async (): Promise<void> => {
     const edits = [...this.#edits.values()];
     const earlier = edits.flatMap((edit) => this.#saving.get(edit) ?? []);
-    const [first, ...others] = edits.filter((edit) => !this.#saving.has(edit));
-    if (first !== undefined) {
-      const storing = this.#store([first, ...others]);
-      for (const edit of [first, ...others]) this.#saving.set(edit, storing);
-      earlier.push(storing);
-    }
-    await Promise.all(earlier);
+    await Promise.all([...earlier, this.#save(edits)]);
   };
 
   readonly reset = (): void => {
@@ -160,11 +182,11 @@ class RecordDraft implements Draft<Fields> {
     return Form.of(this.#latest) as Form;
   }
 
-  /** A stored string is shown as it was typed, or a schema that trims would eat each space. */
+  /** A stored value is shown as it was typed, or a schema that trims would eat each space. */
   #shown(field: string): unknown {
     const stored = own(this.#form.opened.shown, field);
     const typed = this.#typed.get(field);
-    return typed !== undefined && typed.stored === stored ? typed.value : stored;
+    return typed !== undefined && isSame(typed.stored, stored) ? typed.value : stored;
   }
 
   #follow(): void {
@@ -175,13 +197,52 @@ class RecordDraft implements Draft<Fields> {
     void this.#refresh();
   }
 
+  #startAutosave(): Autosave {
+    const current = (edits: readonly Wish[]): Wish[] =>
+      edits.filter((edit) => this.#edits.get(edit.field) === edit);
+    return new Autosave(this.#table, {
+      save: this.save,
+      edits: () => Promise.allSettled(this.#saving.values()).then(() => [...this.#edits.values()]),
+      store: (edits) => this.#save(current(edits)),
+      report: (errors) => {
+        for (const [field, error] of errors) this.#errors.set(field, error);
+        this.#changed();
+      },
+      unsaved: () => this.#unsaved(),
+    });
+  }
+
+  #unsaved(): Unsaved | undefined {
+    const edits = [...this.#edits.values()];
+    if (edits[0] === undefined || isDeletedSince(this.#table, edits[0].form)) return undefined;
+    const seen = edits.map(({ field, form }) => [field, form.valueOf(field)]);
+    const inFlight = (field: string): { value: unknown }[] =>
+      [...this.#saving.keys()].flatMap((each) =>
+        each.field === field ? { value: each.value } : [],
+      );
+    return {
+      id: this.id,
+      seen: patched(this.#form.opened.shown, Object.fromEntries(seen) as Fields),
+      edits: edits.map(({ field, value }) => ({ field, value, inFlight: inFlight(field) })),
+    };
+  }
+
+  /** Stores those of the edits that no other save has taken. */
+  async #save(edits: readonly Wish[]): Promise<void> {
+    const [first, ...others] = edits.filter((edit) => !this.#saving.has(edit));
+    if (first === undefined) return;
+    const storing = this.#store([first, ...others]);
+    for (const edit of [first, ...others]) this.#saving.set(edit, storing);
+    await storing;
+  }
+
   async #store(edits: readonly [Wish, ...Wish[]]): Promise<void> {
     let isRejected = false;
     const started = (attempt: Attempt): void => {
       for (const edit of edits) this.#saved.set(edit.field, edit);
-      attempt.onFailure(({ type }) => {
-        isRejected = type === "rejected";
-        if (isRejected) this.#takeBack(edits);
+      attempt.onFailure((outcome) => {
+        isRejected = outcome.type === "rejected";
+        if (outcome.type === "rejected") this.#takeBack(edits, new FailureError(outcome.error));
       });
     };
     try {
@@ -199,15 +260,29 @@ class RecordDraft implements Draft<Fields> {
     const { field, value } = edit;
     const stored = own(this.#form.opened.shown, field);
     if (this.#edits.get(field) === edit) this.#edits.delete(field);
-    if (typeof value === "string" && value !== stored) this.#typed.set(field, { value, stored });
+    this.#errors.delete(field);
+    const typed = withPropertiesOf(stored, value);
+    // A value that has merged with another user's must be shown as it is now.
+    const isChangedBySchema =
+      typeof value === "string" || (typeof value === "object" && isSame(typed, this.#raw(field)));
+    if (isChangedBySchema && !isSame(typed, stored))
+      this.#typed.set(field, { value: typed, stored });
     else this.#typed.delete(field);
   }
 
+  /** The stored value before the schema. */
+  #raw(field: string): unknown {
+    const view = new FieldsView(this.#table, this.id, this.#form.opened.named);
+    return own(contentOf(view.versions()), field);
+  }
+
   /** The user gets rejected values back, unless they have changed these fields again. */
-  #takeBack(edits: readonly Wish[]): void {
+  #takeBack(edits: readonly Wish[], error: VclockError): void {
     for (const edit of edits) {
       const isLast = this.#saved.get(edit.field) === edit && !this.#edits.has(edit.field);
-      if (isLast) this.#edits.set(edit.field, edit);
+      if (!isLast) continue;
+      this.#edits.set(edit.field, edit);
+      this.#errors.set(edit.field, error);
     }
     queueMicrotask(() => this.#changed());
   }
@@ -231,6 +306,9 @@ class RecordDraft implements Draft<Fields> {
 
   #changed(): void {
     this.#values = undefined;
+    for (const field of this.#errors.keys())
+      if (!this.#edits.has(field)) this.#errors.delete(field);
+    this.#shownErrors = Object.fromEntries(this.#errors);
     for (const listener of Array.from(this.#listeners)) listener();
   }
 }

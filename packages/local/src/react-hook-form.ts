@@ -1,0 +1,53 @@
+/**
+ * Edits a draft with react-hook-form.
+ *
+ * Its own option `values` does not suit a draft: it resets the form after each keystroke, which
+ * erases half a number and takes the focus from a row. So this writes into the form only what has
+ * changed elsewhere.
+ *
+ * @packageDocumentation
+ */
+import type { Fields } from "@vclock/protocol/internal";
+import { InvalidOptionError } from "@vclock/sdk";
+import { useEffect, useMemo, useState } from "react";
+import { type FieldValues, useForm, type UseFormProps, type UseFormReturn } from "react-hook-form";
+import type { Draft } from "./records/api.js";
+import { FormBinding } from "./records/draft/form-binding.js";
+
+/** The draft has the values, and must keep a field whose input is gone. */
+const TAKEN = ["values", "defaultValues", "resetOptions", "shouldUnregister"] as const;
+
+/**
+ * Like `useForm`, with the values of a draft. Each change goes into the draft, and other users'
+ * changes appear in the fields that this user has not edited. `formState.isDirty` is `true` until
+ * the draft has saved the changes.
+ *
+ * @throws {InvalidOptionError} for an option that sets values, and before react-hook-form 7.77
+ * @example
+ * const { register, handleSubmit } = useDraftForm(draft);
+ * <form onSubmit={handleSubmit(draft.save)}><input {...register("title")} /></form>
+ */
+export function useDraftForm<T, Input extends FieldValues, Context = unknown, Output = Input>(
+  draft: Draft<T, Input>,
+  options: Omit<
+    UseFormProps<NoInfer<Input>, Context, Output>,
+    "values" | "defaultValues" | "resetOptions" | "shouldUnregister"
+  > = {},
+): UseFormReturn<Input, Context, Output> {
+  const taken = TAKEN.find((name) => (options as UseFormProps)[name]);
+  if (taken) throw new InvalidOptionError(`useDraftForm does not take the option ${taken}`);
+  const [defaultValues] = useState(() => draft.values as Fields);
+  const form = useForm({ ...options, defaultValues } as UseFormProps);
+  if (!("resetDefaultValues" in form))
+    throw new InvalidOptionError("useDraftForm needs react-hook-form 7.77 or later");
+  const [binding] = useState(() => new FormBinding(form, defaultValues));
+  // The draft is a new object after each change, but `set` changes only with the record.
+  // oxlint-disable-next-line typescript/unbound-method -- the methods of a draft are bound
+  useEffect(() => binding.connect(draft as Draft<Fields>), [draft.set]);
+  // The React Compiler repeats a call only if the function or its object is new.
+  const shown = useMemo(
+    () => ({ ...form, watch: form.watch.bind(form), register: form.register.bind(form) }),
+    [form.formState],
+  );
+  return shown as unknown as UseFormReturn<Input, Context, Output>;
+}
