@@ -151,8 +151,8 @@ catalogs:
       specifier: ~3.5.9
       version: 3.5.9
     msgpackr:
-      specifier: 2.1.4
-      version: 2.1.4
+      specifier: 2.1.3
+      version: 2.1.3
     node-sqlite3-wasm:
       specifier: 0.8.62
       version: 0.8.62
@@ -427,7 +427,7 @@ importers:
         version: 4.10.2
       msgpackr:
         specifier: 'catalog:'
-        version: 2.1.4
+        version: 2.1.3
       preact:
         specifier: 'catalog:'
         version: 11.3.0
@@ -1120,7 +1120,7 @@ importers:
         version: 4.10.2
       msgpackr:
         specifier: 'catalog:'
-        version: 2.1.4
+        version: 2.1.3
       rolldown:
         specifier: 'catalog:'
         version: 1.6.0
@@ -1182,7 +1182,7 @@ importers:
         version: 4.10.2
       msgpackr:
         specifier: 'catalog:'
-        version: 2.1.4
+        version: 2.1.3
       playwright-core:
         specifier: 'catalog:'
         version: 1.66.1
@@ -4474,8 +4474,8 @@ packages:
   msgpackr@1.12.1:
     resolution: {integrity: sha512-4EUH9tQHnMmEgzW/MdAP0KIfa1T9AF+htl0ffe2n5vb2EKn9y2co8ccpgWko6S52Jy1PQZKwRnx5/KkYjtd9MQ==}
 
-  msgpackr@2.1.4:
-    resolution: {integrity: sha512-TvP18sX5U3MXoHHSUZen/FagaNTEJObyb8OlnJcNbqN6Ux/oCwYJrHhCOzi31bItyW/Efz1IDnRDKQ23j4ZuvA==}
+  msgpackr@2.1.3:
+    resolution: {integrity: sha512-C8pQ8SJjwH9C9JiCe5asXWvJC3melOxMuBj7vpTY95096ay6r1wPXG0XN56wMaRpzRPE3hdf4ufukia/j+beKQ==}
 
   mz@2.7.0:
     resolution: {integrity: sha512-z81GNO7nnYMEhrGh9LeymoE4+Yr0Wn5McHIZMK5cfQCl+NDX08sCZgUc9/6MHni9IWuFLm1Z3HTCXu2z9fN62Q==}
@@ -8938,7 +8938,7 @@ snapshots:
     optionalDependencies:
       msgpackr-extract: 3.0.7
 
-  msgpackr@2.1.4:
+  msgpackr@2.1.3:
     optionalDependencies:
       msgpackr-extract: 3.0.7
 

@@ -56,7 +56,8 @@ catalog:
   keyv: 5.6.0
   kubernetes-models: 4.5.1
   lmdb: ~3.5.9
-  msgpackr: 2.1.4
+  # It is bundled. 2.1.4 writes other bytes for dates after 2106, and equal values need equal bytes.
+  msgpackr: 2.1.3
   node-sqlite3-wasm: 0.8.62
   oidc-provider: 9.16.1
   oxfmt: 0.79.0
