@@ -48,6 +48,7 @@ catalog:
   express-session: 1.19.0
   fast-check: 4.10.2
   fflate: ~0.8.4
+  happy-dom: 21.0.4
   https-proxy-agent: ~9.1.1
   jose: ~6.3.1
   jsdom: 27.3.0

@@ -1,4 +1,4 @@
-import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 
@@ -47,7 +47,10 @@ it("serves the commands of its project, unless they name other servers", async (
     expect(other.stderr).not.toContain(USING);
   }
 
-  for (const args of [["dev"], ["dev", "--reset"]])
+  for (const args of [
+    ["dev", "--port", port],
+    ["dev", "--reset"],
+  ])
     expect(await vc(args)).toMatchObject({
       code: 1,
       stderr: expect.stringContaining("already runs"),
@@ -59,6 +62,26 @@ it("serves the commands of its project, unless they name other servers", async (
     deleted: true,
   });
   expect(existsSync(data)).toBe(false);
+});
+
+it("joins the server of its project, and takes over when that ends", async () => {
+  const { start, vc } = createProject();
+  const [first, second] = [0, 1].map(() => new Documents(start(["dev", "--json"]))) as [
+    Documents,
+    Documents,
+  ];
+  for (const dev of [first, second])
+    onTestFinished(async () => void (dev.child.kill(), await dev.ended));
+  const started = await first.find(() => true);
+  expect(await second.find(() => true)).toEqual(started);
+  expect(await vc(["update", "a", "1"])).toMatchObject({ code: 0 });
+
+  const pidOfServer = (): unknown =>
+    JSON.parse(readFileSync(join(started.data, "last-start.json"), "utf8")).pid;
+  const [server, other] = pidOfServer() === first.child.pid ? [first, second] : [second, first];
+  server.child.kill("SIGKILL");
+  await expect.poll(pidOfServer).toBe(other.child.pid);
+  expect(await vc(["read", "a"])).toMatchObject({ stdout: "1\n" });
 });
 
 it("runs a command with the addresses, and ends as that does", async () => {

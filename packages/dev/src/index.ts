@@ -68,11 +68,13 @@ export function demoSignIn(given: DemoSignInOptions = {}): DemoSession {
       "demoSignIn() needs development mode. In Vite, add the plugin of @vclock/dev/vite. Elsewhere, start your app with vc dev, and pass its variable VCLOCK_DEV as url.",
     );
   }
-  const { host, pathname } = new URL(url);
+  // The last part of the path is the id of the data. The WebSocket is at the rest.
+  const { href } = new URL(url);
+  const idAt = href.lastIndexOf("/");
   const home = `users/${user}/`;
   const options = {
-    name: `vclock-demo${pathname}/${user}`,
-    servers: `ws://${host}`,
+    name: `vclock-demo${href.slice(idAt)}/${user}`,
+    servers: href.slice(0, idAt).replace(/^http/, "ws"),
     prefixes: [home],
     token: () => fetchToken(url, user),
   };

@@ -4,5 +4,7 @@
  * @packageDocumentation
  */
 export { DevError } from "./errors.js";
-export { type DevMode, startDevMode } from "./mode/dev-mode.js";
-export { findRunning, resetData } from "./mode/folder.js";
+export type { DevMode } from "./mode/dev-mode.js";
+export { findRunning, resetData, usesDataIn } from "./mode/folder.js";
+export { folderOf } from "./mode/project.js";
+export { shareDevMode } from "./mode/shared-mode.js";

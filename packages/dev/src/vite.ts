@@ -1,7 +1,8 @@
 /**
  * Development mode as a plugin for Vite.
  *
- * It adds no route and no proxy to Vite's server, so `vite --host` exposes nothing of it.
+ * `vite --host` exposes nothing of it: pages use a port on loopback, or, with https, a route that
+ * answers only this machine.
  *
  * @packageDocumentation
  */
@@ -20,6 +21,7 @@ import {
 import { DevError } from "./errors.js";
 import type { DevMode, DevOptions } from "./mode/dev-mode.js";
 import { folderOf, LAST_START } from "./mode/project.js";
+import { addSecureRoute } from "./plugin/secure-route.js";
 import type { Lease } from "./plugin/shared-modes.js";
 
 export type { DevOptions } from "./mode/dev-mode.js";
@@ -41,6 +43,7 @@ const IN_BUILD =
 export function vclock(options: DevOptions = {}): Plugin {
   // After a restart, Vite can use the same plugin object with another config.
   const leases = new WeakMap<ResolvedConfig, Lease>();
+  const securePaths = new WeakMap<ResolvedConfig, string | undefined>();
   return {
     name: "vclock",
     enforce: "pre",
@@ -55,6 +58,7 @@ export function vclock(options: DevOptions = {}): Plugin {
       const lease = await start(server.environments.client.config, options);
       leases.set(config, lease);
       server.middlewares.use(hideUndoFiles);
+      securePaths.set(config, addSecureRoute(server, lease.mode.url));
       announce(server, lease.mode);
     },
 
@@ -70,13 +74,21 @@ export function vclock(options: DevOptions = {}): Plugin {
 
     load(id) {
       if (id !== SIGN_IN) return undefined;
-      const url = leases.get(this.environment.getTopLevelConfig())?.mode.url;
+      const config = this.environment.getTopLevelConfig();
+      const path = this.environment.name === "client" ? securePaths.get(config) : undefined;
+      // The page can be another server's, so its own origin would not do.
+      const url =
+        path === undefined
+          ? JSON.stringify(leases.get(config)?.mode.url)
+          : `new URL(import.meta.url).origin + ${JSON.stringify(path)}`;
       return `import { demoSignIn as signIn } from "${PACKAGE}";
 export { DevError } from "${PACKAGE}";
-export const demoSignIn = (given) => signIn({ ...given, url: given?.url ?? ${JSON.stringify(url)} });`;
+export const demoSignIn = (given) => signIn({ ...given, url: given?.url ?? ${url} });`;
     },
 
     generateBundle(_, bundle) {
+      // With `bundledDev`, the development server makes bundles too.
+      if (this.environment.config.command === "serve") return;
       for (const file of Object.values(bundle)) {
         if (file.type === "chunk" && file.modules[SIGN_IN]?.renderedLength) this.error(IN_BUILD);
       }

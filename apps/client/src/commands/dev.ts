@@ -17,7 +17,7 @@ const OF_A_START = ["rules", "storage-bytes", "port", "memory"] as const;
 export default class Dev extends VcCommand {
   static override summary = "Run a server with a demo sign-in, to develop an app.";
   static override description =
-    "Anyone on this machine can sign in under any name, and gets private keys and spaces. Other vc commands in this project then use this server, unless your settings name others. A command after -- gets the variables VCLOCK_DEV for pages, and VC_SERVERS and VC_TOKEN for a backend. If development mode already runs, the command uses that. vc dev exits with the code of the command, or with 0 if it has none. For Vite, use the plugin @vclock/dev/vite.";
+    "Anyone on this machine can sign in under any name, and gets private keys and spaces. Other vc commands in this project then use this server, unless your settings name others. A command after -- gets the variables VCLOCK_DEV for pages, and VC_SERVERS and VC_TOKEN for a backend. If development mode already runs for the project or its workspace, vc dev joins it. vc dev exits with the code of the command, or with 0 if it has none. For Vite, use the plugin @vclock/dev/vite.";
   static override examples = examples({
     "Start the server and your app": "vc dev --rules rules.json -- next dev",
     "Run a backend": "vc dev -- node backend.js",
@@ -65,20 +65,22 @@ export default class Dev extends VcCommand {
     if (command[0] === "") throw new UsageError("The command after -- is empty.");
     if (flags.reset) return this.reset(command);
 
-    const { findRunning, startDevMode } = await import("@vclock/dev/internal");
-    const mayJoin = command.length > 0 && OF_A_START.every((name) => !flags[name]);
-    const running = mayJoin ? await findRunning(process.cwd()) : undefined;
+    const { findRunning, folderOf, shareDevMode, usesDataIn } =
+      await import("@vclock/dev/internal");
+    const isPlain = command.length > 0 && OF_A_START.every((name) => !flags[name]);
+    const running = isPlain ? await findRunning(process.cwd()) : undefined;
     const signals = stopSignals();
-    if (running !== undefined) {
+    // A server in memory ends with its process, so there is nothing to take over.
+    if (running !== undefined && !usesDataIn(folderOf(process.cwd()), running)) {
       process.exitCode = await runApp(command, running, signals);
       return;
     }
     const { port, memory, "storage-bytes": storageBytes } = flags;
     const rules = flags.rules === undefined ? undefined : resolve(flags.rules);
     const warn = (message: string): void => this.ui.note(this.ui.view.err.yellow(message));
-    const mode = await startDevMode(process.cwd(), { rules, storageBytes, port, memory }, warn);
+    const mode = await shareDevMode(process.cwd(), { rules, storageBytes, port, memory }, warn);
     try {
-      this.announce(mode);
+      if (running === undefined) this.announce(mode);
       if (signals.stop.aborted) return;
       if (command.length === 0) await once(signals.stop, "abort");
       else process.exitCode = await runApp(command, mode, signals);

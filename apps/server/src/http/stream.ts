@@ -7,6 +7,7 @@ import type { Access, Asker } from "../access/access.js";
 import { onExpiry } from "../access/issuers.js";
 import { Pool } from "../clients/pool.js";
 import { HttpError } from "./http-error.js";
+import { allowManyListeners } from "../config/listeners.js";
 
 /**
  * Asks proxies to pass on each line at once: nginx would buffer the response, and others would
@@ -25,7 +26,8 @@ export class Stream {
     private readonly response: ServerResponse,
   ) {
     // Several loops may write here, and each waits by itself while the reader is slow.
-    setMaxListeners(0, response, this.signal);
+    setMaxListeners(0, response);
+    allowManyListeners(this.signal);
     if (response.closed) this.#over.abort();
     else response.on("close", () => this.end());
   }

@@ -9,7 +9,14 @@ import { type DevServer, type DevServerOptions, startDevServer } from "../server
 import { newSecrets } from "../server/secrets.js";
 import { createFolder, findRunning, inUse, secretsFor, START_AFRESH } from "./folder.js";
 import { type Gate, openGate } from "./gate.js";
-import { type Endpoints, folderOf, LAST_START, type LastStart, readLastStart } from "./project.js";
+import {
+  DATA,
+  type Endpoints,
+  folderOf,
+  LAST_START,
+  type LastStart,
+  readLastStart,
+} from "./project.js";
 
 export interface DevOptions extends AccessOptions {
   /** Starts without data, and keeps none. Default: `false`. */
@@ -44,32 +51,39 @@ export function checkOptions(options: DevOptions): void {
   accessOf(options, newSecrets());
 }
 
-/**
- * Starts development mode for the project that `dir` is in.
- *
- * @param warn gets the mistakes that are made in a file of rules later
- * @throws DevError
- */
-export async function startDevMode(
-  dir: string,
-  options: DevOptions,
-  warn: (message: string) => void,
-): Promise<DevMode> {
+/** @throws DevError for invalid options, and in production */
+export function checkMayStart(options: DevOptions): void {
   if (process.env["NODE_ENV"] === "production") {
     const message =
       "Development mode signs anyone in, so it does not run with NODE_ENV=production.";
     throw new DevError("VC_DEV_UNSAFE", message);
   }
   checkOptions(options);
+}
+
+/**
+ * Starts development mode for the project that `dir` is in.
+ *
+ * @param warn gets the mistakes that are made in a file of rules later
+ * @param keepsAccess whether the rules and the quota of the last start stay
+ * @throws DevError
+ */
+export async function startDevMode(
+  dir: string,
+  options: DevOptions,
+  warn: (message: string) => void,
+  keepsAccess = false,
+): Promise<DevMode> {
+  checkMayStart(options);
   const { memory, port, ...access } = options;
   const running = await findRunning(dir);
   if (running !== undefined && !memory) throw inUse(running);
   const folder = folderOf(dir);
   createFolder(folder);
   const last = readLastStart(folder);
-  const dataDir = join(folder, "data");
+  const dataDir = join(folder, DATA);
   const secrets = memory ? newSecrets() : secretsFor(folder, dataDir);
-  const place = memory ? {} : { folder, dataDir };
+  const place = memory ? {} : { folder, dataDir, keepsAccess };
   const server = await startAtLastPorts({ ...access, ...place, secrets, logLevel: "error" }, last);
   const gate = await openGateAt(server, secrets.id, port, last).catch(async (error: unknown) => {
     await server.close();
@@ -87,7 +101,7 @@ export async function startDevMode(
   let unwatch = watchRules(server, access, warn);
   return {
     ...endpoints,
-    dashboardUrl: `http://${LOOPBACK}:${httpPort}/#token=${backendToken}`,
+    dashboardUrl: dashboardUrlOf(endpoints),
     folder: memory ? undefined : folder,
     setAccess(changed) {
       server.setAccess(changed);
@@ -101,6 +115,10 @@ export async function startDevMode(
       if (readLastStart(folder)?.url === gate.url) record({});
     },
   };
+}
+
+export function dashboardUrlOf({ httpPort, backendToken }: Endpoints): string {
+  return `http://${LOOPBACK}:${httpPort}/#token=${backendToken}`;
 }
 
 /** With the same ports, open tabs and backends reconnect after a restart. */
@@ -138,8 +156,8 @@ function portOf(url: string): number {
 }
 
 /** Applies a file of rules whenever it changes. @returns ends that */
-function watchRules(
-  server: DevServer,
+export function watchRules(
+  server: Pick<DevServer, "setAccess">,
   access: AccessOptions,
   warn: (message: string) => void,
 ): () => void {

@@ -52,14 +52,21 @@ export function createFolder(folder: string): void {
 
 /** The secrets that belong to the data in `dataDir`. New data gets new ones, and so a new id. */
 export function secretsFor(folder: string, dataDir: string): Secrets {
-  const path = join(folder, SECRETS);
-  if (existsSync(dataDir)) return readSecrets(path);
+  if (existsSync(dataDir)) return readSecrets(folder);
   const secrets = newSecrets();
-  inFolder(folder, () => replaceFile(path, JSON.stringify({ format: 1, ...secrets })));
+  inFolder(folder, () =>
+    replaceFile(join(folder, SECRETS), JSON.stringify({ format: 1, ...secrets })),
+  );
   return secrets;
 }
 
-function readSecrets(path: string): Secrets {
+/** Whether a running server has the data in this folder. One in memory has secrets of its own. */
+export function usesDataIn(folder: string, { backendToken }: LastStart): boolean {
+  return existsSync(join(folder, SECRETS)) && readSecrets(folder).backendToken === backendToken;
+}
+
+export function readSecrets(folder: string): Secrets {
+  const path = join(folder, SECRETS);
   try {
     const file = JSON.parse(readFileSync(path, "utf8")) as Secrets & { format: unknown };
     const { format, id, privateKey, backendToken } = file;
@@ -72,9 +79,9 @@ function readSecrets(path: string): Secrets {
   throw new DevError("VC_DEV_DATA", message);
 }
 
-function inFolder(folder: string, change: () => unknown): void {
+export function inFolder<T>(folder: string, change: () => T): T {
   try {
-    change();
+    return change();
   } catch (cause) {
     const { code } = cause as NodeJS.ErrnoException;
     const message = `Cannot write to ${folder} (${code}). To keep the data elsewhere, set XDG_STATE_HOME.`;

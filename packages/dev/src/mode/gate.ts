@@ -22,6 +22,12 @@ export interface Gate {
 /** By these, the server would recognise a page of another origin. */
 const OF_PAGES = new Set(["origin", "sec-fetch-site"]);
 
+export const TEXT_HEADERS: Readonly<Record<string, string>> = {
+  "content-type": "text/plain",
+  "x-content-type-options": "nosniff",
+  "cache-control": "no-store",
+};
+
 /** @param id of the data @throws Node's error if the port cannot be bound */
 export async function openGate(server: DevServer, id: string, port: number): Promise<Gate> {
   const sockets = new Set<Duplex>();
@@ -33,7 +39,7 @@ export async function openGate(server: DevServer, id: string, port: number): Pro
   gate.on("upgrade", (request, socket, head) => {
     socket.on("error", () => socket.destroy());
     if (isFromThisMachine(request)) forward(request, socket, head, server.httpPort);
-    else socket.end("HTTP/1.1 403 Forbidden\r\nconnection: close\r\n\r\n");
+    else refuseUpgrade(socket);
   });
   await once(gate.listen(port, LOOPBACK), "listening");
   return {
@@ -46,7 +52,13 @@ export async function openGate(server: DevServer, id: string, port: number): Pro
   };
 }
 
-function isFromThisMachine({ headers: { host, origin } }: IncomingMessage): boolean {
+export function refuseUpgrade(socket: Duplex): void {
+  socket.end("HTTP/1.1 403 Forbidden\r\nconnection: close\r\n\r\n");
+}
+
+export function isFromThisMachine({ headers }: IncomingMessage): boolean {
+  // HTTP/2 has another name for the host.
+  const { host = String(headers[":authority"]), origin } = headers;
   const isLocal = (url: string): boolean =>
     URL.canParse(url) && isLoopbackName(new URL(url).hostname);
   return isLocal(`http://${host}`) && (origin === undefined || isLocal(origin));
@@ -59,8 +71,7 @@ async function answer(
   id: string,
 ): Promise<void> {
   const send = (status: number, text: string): void => {
-    const headers = { "content-type": "text/plain", "x-content-type-options": "nosniff" };
-    response.writeHead(status, { ...headers, "cache-control": "no-store" }).end(text);
+    response.writeHead(status, TEXT_HEADERS).end(text);
   };
   if (!isFromThisMachine(request)) return send(403, "Only pages at localhost may sign in.");
   const { method, headers, url = "" } = request;
@@ -78,7 +89,13 @@ async function answer(
   }
 }
 
-function forward(request: IncomingMessage, socket: Duplex, head: Buffer, port: number): void {
+/** Passes a WebSocket on to a port of this machine. */
+export function forward(
+  request: IncomingMessage,
+  socket: Duplex,
+  head: Buffer,
+  port: number,
+): void {
   const headers = Object.entries(request.headers)
     .filter(([name]) => !OF_PAGES.has(name))
     .map(([name, value]) => `${name}: ${String(value)}\r\n`);

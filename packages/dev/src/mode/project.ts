@@ -31,10 +31,25 @@ export interface LastStart extends Endpoints {
 }
 
 export const LAST_START = "last-start.json";
+/** The server's data directory. */
+export const DATA = "data";
 
-/** The folder for the project that `dir` is in: the nearest one with a package.json, or `dir`. */
+/**
+ * The folder for the project that `dir` is in. The packages of a workspace are one project. A
+ * package keeps the data that it has from before it was part of that project.
+ */
 export function folderOf(dir: string, env: Env = process.env): string {
-  const project = projectOf(realpathSync(dir));
+  const own = folderFor(packageOf(dir), env);
+  return existsSync(join(own, DATA)) ? own : workspaceFolderOf(dir, env);
+}
+
+/** The folder that all packages of a workspace share. Outside one, that of the package. */
+export function workspaceFolderOf(dir: string, env: Env = process.env): string {
+  const own = packageOf(dir);
+  return folderFor(findAbove(own, isWorkspace) ?? own, env);
+}
+
+function folderFor(project: string, env: Env): string {
   const hash = createHash("sha256").update(project).digest("hex").slice(0, 12);
   const name = basename(project).replaceAll(/[^\w-]/g, "_");
   return join(allFolders(env), `${name.slice(0, 40)}-${hash}`);
@@ -44,11 +59,28 @@ function allFolders(env: Env): string {
   return resolve(env["XDG_STATE_HOME"] || join(homedir(), ".local", "state"), "vclock", "dev");
 }
 
-function projectOf(dir: string): string {
-  for (let folder = dir; folder !== dirname(folder); folder = dirname(folder)) {
-    if (existsSync(join(folder, "package.json"))) return folder;
+/** The nearest folder with a package.json, or `dir`. */
+function packageOf(dir: string): string {
+  // On Windows, only the native function spells `c:\App` and `C:\app` alike.
+  const real = process.platform === "win32" ? realpathSync.native(dir) : realpathSync(dir);
+  return findAbove(real, (folder) => existsSync(join(folder, "package.json"))) ?? real;
+}
+
+/** Whether this is the root of a workspace of pnpm, or of npm, Yarn or Bun. */
+function isWorkspace(folder: string): boolean {
+  if (existsSync(join(folder, "pnpm-workspace.yaml"))) return true;
+  try {
+    return "workspaces" in JSON.parse(readFileSync(join(folder, "package.json"), "utf8"));
+  } catch {
+    return false;
   }
-  return dir;
+}
+
+function findAbove(dir: string, isWanted: (folder: string) => boolean): string | undefined {
+  for (let folder = dir; folder !== dirname(folder); folder = dirname(folder)) {
+    if (isWanted(folder)) return folder;
+  }
+  return undefined;
 }
 
 /** `undefined` if the file is missing, damaged, or of another format. */
@@ -70,7 +102,7 @@ export function findStarted(dir: string, env: Env = process.env): LastStart | un
   return last?.pid !== undefined && isAlive(last.pid) ? last : undefined;
 }
 
-function isAlive(pid: number): boolean {
+export function isAlive(pid: number): boolean {
   try {
     return process.kill(pid, 0);
   } catch {

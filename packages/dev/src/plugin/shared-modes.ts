@@ -2,8 +2,9 @@
  * Keeps development mode running while Vite restarts. Vite evaluates its config again, and sets up
  * the new server before it closes the old one, so for a moment both use the same data.
  */
-import { checkOptions, type DevMode, type DevOptions, startDevMode } from "../mode/dev-mode.js";
+import { checkOptions, type DevMode, type DevOptions } from "../mode/dev-mode.js";
 import { folderOf } from "../mode/project.js";
+import { shareDevMode } from "../mode/shared-mode.js";
 
 interface Shared {
   readonly mode: DevMode;
@@ -60,7 +61,7 @@ async function lease(
   if (earlier?.fixed === fixed) earlier.mode.setAccess(options);
   else if (earlier !== undefined) await stop(earlier);
   const shared = modes.get(folder) ?? {
-    mode: await startDevMode(root, options, warn),
+    mode: await shareDevMode(root, options, warn),
     fixed,
     users: 0,
   };

@@ -25,6 +25,7 @@ export interface AccessOptions {
 
 /** The servers know the demo user `ann` as `demo:ann`. */
 export const ISSUER = "demo";
+export const ACCESS_FILE = "access.json";
 const KEY_FILE = "demo.pub";
 const STORAGE_BYTES = 50_000_000;
 const ALL = [""];
@@ -70,9 +71,13 @@ function readRules(path: string): unknown {
 export function writeAccess(folder: string, access: AccessDocument, secrets: Secrets): string {
   const publicKey = createPublicKey(secrets.privateKey).export({ type: "spki", format: "pem" });
   replaceFile(join(folder, KEY_FILE), publicKey.toString());
-  const path = join(folder, "access.json");
-  replaceFile(path, `${JSON.stringify(access, undefined, 2)}\n`);
+  const path = join(folder, ACCESS_FILE);
+  replaceFile(path, textOfAccess(access));
   return path;
+}
+
+export function textOfAccess(access: AccessDocument): string {
+  return `${JSON.stringify(access, undefined, 2)}\n`;
 }
 
 /** Readers never see half a file, and only its owner can read it. */

@@ -11,12 +11,14 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type LogLevel, startTestServer } from "@vclock/server";
 import { LOOPBACK } from "../loopback.js";
-import { accessOf, type AccessOptions, signToken, writeAccess } from "./access.js";
+import { ACCESS_FILE, accessOf, type AccessOptions, signToken, writeAccess } from "./access.js";
 import { newSecrets, type Secrets } from "./secrets.js";
 
 export interface DevServerOptions extends AccessOptions {
   /** An existing folder for the access file. Default: a temporary one, which `close` removes. */
   readonly folder?: string | undefined;
+  /** Whether to use the access file that `folder` has. Default: `false`. */
+  readonly keepsAccess?: boolean | undefined;
   /** Where to keep the data. Default: in memory. */
   readonly dataDir?: string | undefined;
   /** Default: new ones. */
@@ -59,7 +61,9 @@ export async function startDevServer(options: DevServerOptions = {}): Promise<De
       members: [{ name: "s1", host: LOOPBACK, port }],
       admin: { host: LOOPBACK, port: httpPort },
       dataDir: options.dataDir ?? null,
-      accessFile: writeAccess(folder, access, secrets),
+      accessFile: options.keepsAccess
+        ? join(folder, ACCESS_FILE)
+        : writeAccess(folder, access, secrets),
       // Clients have no other server to move to.
       limits: { stopGraceMs: 1 },
       logLevel,

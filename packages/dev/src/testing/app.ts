@@ -7,6 +7,7 @@ import { type DevServer, startDevServer } from "../server/dev-server.js";
 import type { TestApp, TestAppOptions, TestDevice, TestDeviceOptions } from "./api.js";
 import { type Device, openDevice } from "./device.js";
 import { settle } from "./settle.js";
+import { checkTimer } from "./timers.js";
 
 const OPTIONS = ["rules", "storageBytes", "list"];
 /** Test machines are busy, and the test runner has its own timeout. */
@@ -15,7 +16,7 @@ const TIMEOUT_MS = 60_000;
 /**
  * Starts a server in this process, on free ports of loopback. Start one for each test.
  *
- * @throws {DevError} for invalid options or rules
+ * @throws {DevError} for invalid options or rules, and under fake timers that stand still
  * @example
  * await using app = await startTestApp({ rules });
  * const ann = await app.device("ann");
@@ -32,6 +33,7 @@ export async function startTestApp(options: TestAppOptions = {}): Promise<TestAp
   const { list = "users/{sub}/spaces/", ...access } = options;
   if (typeof list !== "string" || !list.startsWith("users/{sub}/"))
     throw new DevError("VC_DEV_OPTIONS", 'list must start with "users/{sub}/"');
+  await checkTimer(setImmediate);
   const server = await startDevServer(access);
   try {
     const timeouts = { timeoutMs: TIMEOUT_MS, connectTimeoutMs: TIMEOUT_MS };
@@ -93,6 +95,7 @@ class App implements TestApp {
     for (const [name, role] of Object.entries(members))
       roles[name.startsWith(`${ISSUER}:`) ? name : `${ISSUER}:${name}`] = role;
     const prefix = `spaces/{${owner.user}/space${++this.#spaceCount}}/`;
+    await checkTimer(setImmediate);
     await addMembers(this.backend, { space: prefix, members: roles, list: this.#list });
     await this.sync();
     return owner.space({ prefix });
@@ -103,7 +106,10 @@ class App implements TestApp {
     await settle(this.#devices, this.backend);
   }
 
-  close(): Promise<void> {
+  async close(): Promise<void> {
+    // Before anything is closed, so that a later call with real timers still works.
+    if (this.#closing === undefined)
+      await Promise.all([checkTimer(setImmediate), checkTimer(setTimeout)]);
     return (this.#closing ??= this.#closeAll());
   }
 

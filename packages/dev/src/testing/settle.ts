@@ -5,6 +5,7 @@
 import type { Client } from "@vclock/sdk";
 import { DevError } from "../errors.js";
 import type { Device } from "./device.js";
+import { checkTimer } from "./timers.js";
 
 /** The second gives listeners the time to react to what the first has brought. */
 const QUIET_ROUNDS = 2;
@@ -13,6 +14,7 @@ const ROUNDS_MAX = 100;
 const QUOTA_CHECK_MS = 500;
 
 export async function settle(devices: readonly Device[], backend: Client): Promise<void> {
+  await checkTimer(setImmediate);
   let before: string | undefined;
   let quiet = 0;
   for (let round = 0; round < ROUNDS_MAX; round++) {

@@ -22,14 +22,17 @@ export function isolate(): string {
   return state;
 }
 
-/** A project that has this package installed. */
+/** A project that has this package and `@vclock/local` installed. */
 export function createProject(files: Readonly<Record<string, string>> = {}): string {
   const dir = temporary();
-  for (const [file, text] of Object.entries({ "package.json": '{"type":"module"}', ...files }))
+  for (const [file, text] of Object.entries({ "package.json": '{"type":"module"}', ...files })) {
+    mkdirSync(dirname(join(dir, file)), { recursive: true });
     writeFileSync(join(dir, file), text);
-  const link = join(dir, "node_modules/@vclock/dev");
-  mkdirSync(dirname(link), { recursive: true });
-  symlinkSync(join(import.meta.dirname, "../.."), link);
+  }
+  const scope = join(dir, "node_modules/@vclock");
+  mkdirSync(scope, { recursive: true });
+  symlinkSync(join(import.meta.dirname, "../.."), join(scope, "dev"), "junction");
+  symlinkSync(join(import.meta.dirname, "../../../local"), join(scope, "local"), "junction");
   return dir;
 }
 

@@ -1,6 +1,6 @@
 /** Keeps the keys of all issuers in the access file up to date, and reports withdrawn ones. */
-import { setMaxListeners } from "node:events";
 import { resolve } from "node:path";
+import { allowManyListeners } from "../../config/listeners.js";
 import { messageOf } from "../../errors/errors.js";
 import type { Log } from "../../log/log.js";
 import type { IssuerEntry } from "../access-list.js";
@@ -36,7 +36,7 @@ export class Keyring {
 
   constructor(parts: KeyringParts) {
     this.#parts = parts;
-    setMaxListeners(0, this.#stop.signal);
+    allowManyListeners(this.#stop.signal);
   }
 
   /** Resolves when all keys are loaded, or after a short wait. */
