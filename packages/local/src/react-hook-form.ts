@@ -9,7 +9,7 @@
  */
 import type { Fields } from "@vclock/protocol/internal";
 import { InvalidOptionError } from "@vclock/sdk";
-import { useEffect, useMemo, useState } from "react";
+import { useLayoutEffect, useMemo, useState } from "react";
 import { type FieldValues, useForm, type UseFormProps, type UseFormReturn } from "react-hook-form";
 import type { Draft } from "./records/api.js";
 import { FormBinding } from "./records/draft/form-binding.js";
@@ -41,9 +41,10 @@ export function useDraftForm<T, Input extends FieldValues, Context = unknown, Ou
   if (!("resetDefaultValues" in form))
     throw new InvalidOptionError("useDraftForm needs react-hook-form 7.77 or later");
   const [binding] = useState(() => new FormBinding(form, defaultValues));
-  // The draft is a new object after each change, but `set` changes only with the record.
+  // Before the effects of children, which may set values. The draft is a new object after each
+  // change, but `set` changes only with the record.
   // oxlint-disable-next-line typescript/unbound-method -- the methods of a draft are bound
-  useEffect(() => binding.connect(draft as Draft<Fields>), [draft.set]);
+  useLayoutEffect(() => binding.connect(draft as Draft<Fields>), [draft.set]);
   // The React Compiler repeats a call only if the function or its object is new.
   const shown = useMemo(
     () => ({ ...form, watch: form.watch.bind(form), register: form.register.bind(form) }),

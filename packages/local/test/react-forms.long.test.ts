@@ -35,15 +35,16 @@ async function openForm(code: string, props: object, fields: object = {}) {
   const cards = collection(await world.client(), "a/cards/", { schema: z.looseObject({}) });
   await cards.insert({ ...CARD, ...fields });
 
-  const page = await browser.newPage();
-  onTestFinished(() => page.close());
+  const profile = await browser.newContext();
+  onTestFinished(() => profile.close());
+  const page = await profile.newPage();
   page.setDefaultTimeout(90_000);
   const complaints: string[] = [];
   page.on("pageerror", ({ message }) => complaints.push(message));
   page.on("console", (line) => /error|warning/.test(line.type()) && complaints.push(line.text()));
-  const start = async (given: object): Promise<void> => {
+  const start = async (given: object, tab = page): Promise<void> => {
     const all = JSON.stringify({ ...given, servers: `ws://${LOOPBACK}:${port}` });
-    await page.evaluate(`import("/app.js").then(() => start(${all}))`);
+    await tab.evaluate(`import("/app.js").then(() => start(${all}))`);
   };
   await page.goto(origin);
   await start(props);
@@ -193,6 +194,18 @@ describe.skipIf(chromiumPath === undefined)(`forms${skipped}`, { timeout: 180_00
       await app.stored({ title: "Fix bug 12" });
       await eventually(async () => expect(await app.notes()).toBe(0));
       expect(app.complaints).toEqual([]);
+    });
+
+    test("lets a tab that stays open store the edits of one that is closed", async () => {
+      const app = await openForm(codes.compiled, {});
+      const tab = await app.page.context().newPage();
+      await tab.goto(app.page.url());
+      await app.start({ form: "Autosaved" }, tab);
+      await tab.locator("[name=title]").press("End");
+      await stallStorage(tab);
+      await tab.keyboard.type("s");
+      await tab.close({ runBeforeUnload: true });
+      await app.stored({ title: "Fix bugs" });
     });
 
     test("keeps another user's edit as a conflict", async () => {

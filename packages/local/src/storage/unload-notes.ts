@@ -33,11 +33,18 @@ export class UnloadNotes {
 
   list(topic: string): UnloadNote[] {
     return this.#keys().flatMap((key) => {
-      const [, id = ""] = key.slice(this.#stem.length).split("/");
-      const text = key === this.#keyOf(topic, id) ? localStorage.getItem(key) : null;
-      if (text === null) return [];
-      return { id, bytes: Uint8Array.from(text, (character) => character.charCodeAt(0)) };
+      const found = this.#read(key);
+      return found?.topic === topic ? found.note : [];
     });
+  }
+
+  /** Reports the notes that other pages leave. */
+  watch(signal: AbortSignal, listener: (topic: string, note: UnloadNote) => void): void {
+    const changed = ({ key }: StorageEvent): void => {
+      const found = key === null ? undefined : this.#read(key);
+      if (found !== undefined) listener(found.topic, found.note);
+    };
+    addEventListener("storage", changed, { signal });
   }
 
   remove(topic: string, id: string): void {
@@ -47,6 +54,15 @@ export class UnloadNotes {
   /** Removes the notes of all formats. */
   clear(): void {
     for (const key of this.#keys()) localStorage.removeItem(key);
+  }
+
+  #read(key: string): { readonly topic: string; readonly note: UnloadNote } | undefined {
+    const [, id = "", ...steps] = key.slice(this.#stem.length).split("/");
+    const topic = steps.join("/");
+    const text = key === this.#keyOf(topic, id) ? localStorage.getItem(key) : null;
+    if (text === null) return undefined;
+    const bytes = Uint8Array.from(text, (character) => character.charCodeAt(0));
+    return { topic, note: { id, bytes } };
   }
 
   #keyOf(topic: string, id: string): string {

@@ -74,6 +74,15 @@ describe("autosave", () => {
     expect(draft).toMatchObject({ isDirty: false, values: { rows: [{ text: "rye " }] } });
   });
 
+  test("reports no change if there is none", async () => {
+    const { draft } = await openTask();
+    let calls = 0;
+    draft.subscribe(() => calls++);
+    draft.set({ title: "bread" });
+    draft.reset();
+    expect(calls).toBe(0);
+  });
+
   test("finishes before the copy closes", async () => {
     const options = { prefixes: ["a/"], storage: { ...memoryStorage(), close: async () => {} } };
     const local = await openLocal(options);
@@ -99,8 +108,10 @@ describe("autosave", () => {
     const refused = await eve.cards.draft("1", autosave);
     refused.set({ assignee: "eve" });
     await eventually(() => expect(refused.errors.assignee?.code).toBe("VC_NOT_ALLOWED"));
+    refused.set({ title: "stale" });
     await eve.sync();
-    expect([refused.values.assignee, eve.local.status.rejected]).toEqual(["eve", 1]);
+    expect(await eve.local.rejected()).toMatchObject([{ value: "eve" }, { value: "stale" }]);
+    expect(refused.values).toMatchObject({ assignee: "eve", title: "stale" });
 
     await ann.cards.delete("1");
     draft.set({ title: "late" });

@@ -74,6 +74,7 @@ class RecordDraft implements Draft<Fields> {
   readonly #typed = new Map<string, { readonly value: unknown; readonly stored: unknown }>();
   /** By field. An error stays while the user types on, until the field is saved or reset. */
   readonly #errors = new Map<string, VclockError>();
+  readonly #rejected = new WeakSet<Wish>();
   readonly #autosave: Autosave | undefined;
   /** The value of each field when the app last set it, or when the draft was opened. */
   #passed: Fields;
@@ -148,22 +149,21 @@ class RecordDraft implements Draft<Fields> {
         });
     }
     this.#passed = patched(this.#passed, fields);
-    if (changed.length > 0) this.#autosave?.changed();
+    // An effect that depends on the draft and sets a value would otherwise never end.
+    if (changed.length === 0) return;
+    this.#autosave?.changed();
     this.#changed();
   };
 
-  readonly save = async (): Promise<void> => {
-    const edits = [...this.#edits.values()];
-    const earlier = edits.flatMap((edit) => this.#saving.get(edit) ?? []);
-    await Promise.all([...earlier, this.#save(edits)]);
-  };
+  readonly save = (): Promise<void> => this.#saveAll([...this.#edits.values()]);
 
   readonly reset = (): void => {
+    const count = this.#edits.size + this.#typed.size;
     for (const [field, edit] of this.#edits) if (!this.#saving.has(edit)) this.#edits.delete(field);
     const saving = Array.from(this.#edits.values(), ({ field, value }) => [field, value]);
     this.#typed.clear();
     this.#passed = patched(this.#form.opened.shown, Object.fromEntries(saving) as Fields);
-    this.#changed();
+    if (this.#edits.size < count) this.#changed();
   };
 
   readonly subscribe = (listener: () => void): (() => void) => {
@@ -197,12 +197,17 @@ class RecordDraft implements Draft<Fields> {
     void this.#refresh();
   }
 
+  /** With a rejected edit in its atomic update, every later keystroke would be rejected too. */
+  get #autosaved(): Wish[] {
+    return [...this.#edits.values()].filter((edit) => !this.#rejected.has(edit));
+  }
+
   #startAutosave(): Autosave {
     const current = (edits: readonly Wish[]): Wish[] =>
       edits.filter((edit) => this.#edits.get(edit.field) === edit);
     return new Autosave(this.#table, {
-      save: this.save,
-      edits: () => Promise.allSettled(this.#saving.values()).then(() => [...this.#edits.values()]),
+      save: () => this.#saveAll(this.#autosaved),
+      edits: () => Promise.allSettled(this.#saving.values()).then(() => this.#autosaved),
       store: (edits) => this.#save(current(edits)),
       report: (errors) => {
         for (const [field, error] of errors) this.#errors.set(field, error);
@@ -213,7 +218,7 @@ class RecordDraft implements Draft<Fields> {
   }
 
   #unsaved(): Unsaved | undefined {
-    const edits = [...this.#edits.values()];
+    const edits = this.#autosaved;
     if (edits[0] === undefined || isDeletedSince(this.#table, edits[0].form)) return undefined;
     const seen = edits.map(({ field, form }) => [field, form.valueOf(field)]);
     const inFlight = (field: string): { value: unknown }[] =>
@@ -225,6 +230,12 @@ class RecordDraft implements Draft<Fields> {
       seen: patched(this.#form.opened.shown, Object.fromEntries(seen) as Fields),
       edits: edits.map(({ field, value }) => ({ field, value, inFlight: inFlight(field) })),
     };
+  }
+
+  /** Also waits for the saves that have taken some of the edits. */
+  async #saveAll(edits: readonly Wish[]): Promise<void> {
+    const earlier = edits.flatMap((edit) => this.#saving.get(edit) ?? []);
+    await Promise.all([...earlier, this.#save(edits)]);
   }
 
   /** Stores those of the edits that no other save has taken. */
@@ -282,6 +293,7 @@ class RecordDraft implements Draft<Fields> {
       const isLast = this.#saved.get(edit.field) === edit && !this.#edits.has(edit.field);
       if (!isLast) continue;
       this.#edits.set(edit.field, edit);
+      this.#rejected.add(edit);
       this.#errors.set(edit.field, error);
     }
     queueMicrotask(() => this.#changed());

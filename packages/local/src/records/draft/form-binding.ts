@@ -1,5 +1,9 @@
 /**
- * Keeps a draft and the values of a form library equal. Each side gets only the other's changes.
+ * Keeps a draft and the values of react-hook-form equal. Each side gets only the other's changes.
+ *
+ * Not every change of the form's values is an edit. An input that mounts gives its absent field a
+ * blank value, and one that loses the focus copies its text: if Bob has chosen a status that Ann's
+ * `<select>` lacks, tabbing past it would erase his choice. So only reported changes count.
  */
 import type { Fields } from "@vclock/protocol/internal";
 import type { Draft } from "../api.js";
@@ -11,79 +15,102 @@ export interface LibraryForm {
   setValue(name: string, value: unknown): void;
   resetDefaultValues(values: Fields): void;
   subscribe(options: {
-    formState: { values: true; isDirty: true };
+    formState: { values: true } | { isDirty: true };
     callback: (event: { readonly name?: string | undefined }) => void;
   }): () => void;
 }
+
+/** The library would read a key with one of these as a path. */
+const SEPARATOR = /[.[\]'"|]/;
 
 export class FormBinding {
   readonly #form: LibraryForm;
   /** The values of each side, when they were last compared. */
   #ofDraft: Fields;
-  #ofForm: Fields;
-  /** Set while this class changes the form, which reports those changes too. */
+  #ofForm: Fields = {};
+  /** The record as it was last stored and valid. */
+  #stored: Fields;
+  /** The form is dirty where it differs from these, and its `reset` returns to them. */
+  #defaults: Fields = {};
+  /** Set while this class changes one side, which reports those changes too. */
   #isWriting = false;
+  #stopValues: (() => void) | undefined;
 
   constructor(form: LibraryForm, values: Fields) {
     this.#form = form;
     this.#ofDraft = values;
-    this.#ofForm = values;
+    this.#stored = values;
   }
 
-  /** @returns disconnects */
+  /**
+   * @returns stops following the draft. Changes of the form still reach it, because an upload can
+   *   set a value while the form is hidden
+   */
   connect(draft: Draft<Fields>): () => void {
-    this.#toForm(draft);
-    const stopDraft = draft.subscribe(() => this.#toForm(draft));
-    const stopForm = this.#form.subscribe({
-      // An input that mounts changes the values without a report, but makes the form dirty.
-      formState: { values: true, isDirty: true },
-      callback: ({ name }) => this.#toDraft(draft, name),
+    this.#stopValues?.();
+    this.#stopValues = this.#form.subscribe({
+      formState: { values: true },
+      callback: ({ name }) => this.#update(draft, () => this.#toDraft(draft, name)),
     });
-    return () => {
-      stopDraft();
-      stopForm();
-    };
+    const follow = (): void => this.#update(draft, () => this.#toForm(draft));
+    const stops = [
+      draft.subscribe(follow),
+      // The blank value of an input that mounts must not make the form dirty.
+      this.#form.subscribe({ formState: { isDirty: true }, callback: () => this.#update(draft) }),
+    ];
+    follow();
+    return () => stops.forEach((stop) => stop());
   }
 
-  /** @param name of the input that has changed; `undefined` after a reset, among others */
+  /** Runs a change of one side, and then tells the form which of its values are saved. */
+  #update(draft: Draft<Fields>, change?: () => void): void {
+    if (this.#isWriting) return;
+    this.#isWriting = true;
+    try {
+      change?.();
+      const now = copyOf(this.#form.getValues());
+      if (change) this.#ofForm = now;
+      const { values, record, isDirty } = draft;
+      this.#stored = record ?? this.#stored;
+      const saved = (isDirty ? namesIn(now) : [])
+        .filter((field) => !isSame(own(values, field), own(this.#stored, field)))
+        .map((field) => [field, own(this.#stored, field)]);
+      this.#defaults = { ...now, ...(Object.fromEntries(saved) as Fields) };
+      this.#form.resetDefaultValues(this.#defaults);
+    } finally {
+      this.#isWriting = false;
+    }
+  }
+
+  /** @param name of the input that has changed; `undefined` after a `reset`, among others */
   #toDraft(draft: Draft<Fields>, name: string | undefined): void {
-    if (this.#isWriting) return;
-    const before = this.#ofForm;
     const now = copyOf(this.#form.getValues());
-    if (isSame(before, now)) return;
-    const [named] = name?.split(".") ?? [];
-    const changed = namesIn(before, now).filter((field) => {
-      const isUnchanged = field === named ? isSame : isSameOrBlank;
-      return !isUnchanged(own(before, field), own(now, field));
-    });
-    // The draft reports each of these calls, and the form has all their values already.
-    this.#isWriting = true;
-    for (const field of changed) draft.set({ [field]: own(now, field) });
-    const isStored = (field: string): boolean => isSame(own(now, field), own(draft.record, field));
-    const isReset = name === undefined && changed.length > 0;
-    if (isReset && namesIn(draft.values).every(isStored)) draft.reset();
-    this.#isWriting = false;
+    if (name !== undefined) {
+      const path = name.split(".");
+      const [field = name] = path;
+      draft.set({ [field]: own(withPath(draft.values, now, path), field) });
+      this.#ofDraft = { ...this.#ofDraft, [field]: own(draft.values, field) };
+      return;
+    }
+    const changed = namesIn(this.#ofForm, now).filter(
+      (field) => !isSameOrBlank(own(this.#ofForm, field), own(now, field)),
+    );
+    if (changed.length === 0) return;
+    if (isSame(now, this.#defaults)) draft.reset();
+    else
+      for (const field of changed)
+        draft.set({ [field]: completed(own(now, field), own(draft.values, field)) });
+    for (const field of changed) this.#write(field, own(now, field), own(draft.values, field));
     this.#toForm(draft);
   }
 
-  #toForm(draft: Draft<Fields>): void {
-    if (this.#isWriting) return;
-    this.#isWriting = true;
-    const { values, record, isDirty } = draft;
+  #toForm({ values }: Draft<Fields>): void {
     for (const field of namesIn(this.#ofDraft, values)) {
       const value = own(values, field);
-      if (!isSame(value, own(this.#ofDraft, field)))
+      if (!isSame(value, own(this.#ofDraft, field)) && !SEPARATOR.test(field))
         this.#write(field, own(this.#form.getValues(), field), value);
     }
     this.#ofDraft = values;
-    this.#ofForm = copyOf(this.#form.getValues());
-
-    // The form is dirty where it differs from its default values.
-    const defaults = { ...this.#form.getValues() };
-    for (const field of isDirty ? namesIn(defaults) : [])
-      if (!isSame(own(values, field), own(record, field))) defaults[field] = own(record, field);
-    this.#form.resetDefaultValues(defaults);
-    this.#isWriting = false;
   }
 
   /** Sets the innermost values that differ. Setting a whole array would mount its rows again. */
@@ -92,7 +119,8 @@ export class FormBinding {
     const children = childrenOf(shown, value);
     // A group of checkboxes is one input for a whole array.
     const isOneInput = Array.isArray(value) && !value.some(isObject);
-    if (children === undefined || isOneInput) return this.#form.setValue(name, value);
+    if (children === undefined || isOneInput || children.some(([step]) => SEPARATOR.test(step)))
+      return this.#form.setValue(name, value);
     for (const [step, a, b] of children) this.#write(`${name}.${step}`, a, b);
   }
 }
@@ -102,14 +130,35 @@ function namesIn(...objects: readonly Fields[]): string[] {
 }
 
 /** Pairs the items of two objects, or of two arrays of one length. */
-function childrenOf(a: unknown, b: unknown): [string | number, unknown, unknown][] | undefined {
+function childrenOf(a: unknown, b: unknown): [string, unknown, unknown][] | undefined {
   if (isObject(a) && isObject(b))
     return namesIn(a, b).map((name) => [name, own(a, name), own(b, name)]);
   if (!Array.isArray(a) || !Array.isArray(b) || a.length !== b.length) return undefined;
-  return a.map((item: unknown, at) => [at, item, b[at]]);
+  return a.map((item: unknown, at) => [`${at}`, item, b[at]]);
 }
 
-/** When an input mounts, the form gives its absent field a blank value. That is not an edit. */
+/** Combines each pair of children. If the two have different shapes, the result is `ofForm`. */
+function combine(
+  ofForm: unknown,
+  ofDraft: unknown,
+  child: (step: string, ofForm: unknown, ofDraft: unknown) => unknown,
+): unknown {
+  const entries = childrenOf(ofForm, ofDraft)?.map((each) => [each[0], child(...each)] as const);
+  if (entries === undefined) return ofForm;
+  return Array.isArray(ofForm) ? entries.map(([, item]) => item) : Object.fromEntries(entries);
+}
+
+/** The draft's value, with what the form has at one path. */
+function withPath(ofDraft: unknown, ofForm: unknown, [first, ...rest]: readonly string[]): unknown {
+  if (first === undefined) return ofForm;
+  return combine(ofForm, ofDraft, (step, a, b) => (step === first ? withPath(b, a, rest) : b));
+}
+
+/** A submit leaves out disabled inputs, so `reset(data)` must not remove what its data lacks. */
+function completed(ofForm: unknown, ofDraft: unknown): unknown {
+  return ofForm === undefined ? ofDraft : combine(ofForm, ofDraft, (_, a, b) => completed(a, b));
+}
+
 function isSameOrBlank(before: unknown, now: unknown): boolean {
   if (before === undefined) return isBlank(now);
   const children = childrenOf(before, now);

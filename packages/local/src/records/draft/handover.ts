@@ -35,8 +35,8 @@ interface UnsavedEdit {
   readonly inFlight: readonly { readonly value?: unknown }[];
 }
 
-/** For each copy, the collections whose notes it has taken. */
-const taken = new WeakMap<object, Set<string>>();
+/** For each copy, the collections that it has opened, by prefix. */
+const opened = new WeakMap<object, Map<string, Table>>();
 
 /**
  * @returns ends this, and removes the note of a page that has come back from the browser's cache
@@ -49,7 +49,8 @@ export function leaveOnUnload(table: Table, unsaved: () => Unsaved | undefined):
   const leave = (): void => {
     const note = unsaved();
     if (note === undefined) return;
-    const bytes = packValue(copyOf({ ...note, edits: note.edits.filter(isStorable) }));
+    const seen = Object.fromEntries(Object.entries(note.seen).filter(isStorable));
+    const bytes = packValue(copyOf({ ...note, seen, edits: note.edits.filter(isStorable) }));
     isLeft = notes.put(table.prefix, { id, bytes });
   };
   addEventListener("pagehide", leave);
@@ -60,13 +61,19 @@ export function leaveOnUnload(table: Table, unsaved: () => Unsaved | undefined):
 }
 
 /**
- * Stores the edits that earlier pages have left. The app's reads of these records wait for that.
+ * Stores the edits that other pages have left, and those that they leave from now on. If an open
+ * tab left a note alone, the next page would apply it on top of that tab's later changes.
  */
 export function takeOverNotes(table: Table): void {
   const { store, prefix, foundation } = table;
-  const prefixes = taken.get(store) ?? new Set();
-  if (foundation?.unloadNotes === undefined || prefixes.has(prefix)) return;
-  taken.set(store, prefixes.add(prefix));
+  const tables = opened.get(store) ?? new Map<string, Table>();
+  if (foundation?.unloadNotes === undefined || tables.has(prefix)) return;
+  if (tables.size === 0)
+    foundation.unloadNotes.watch(foundation.closed, (topic, note) => {
+      const known = tables.get(topic);
+      if (known !== undefined) void takeOver(known, note);
+    });
+  opened.set(store, tables.set(prefix, table));
   for (const note of foundation.unloadNotes.list(prefix)) void takeOver(table, note);
 }
 
@@ -107,10 +114,10 @@ function redo(table: Table, { id, seen }: Unsaved, edits: readonly UnsavedEdit[]
   return { table, id, plan };
 }
 
-/** A form can set anything, such as a `File`. */
-function isStorable(edit: UnsavedEdit): boolean {
+/** A form can set anything, such as a `File`, and a schema can return anything. */
+function isStorable(value: unknown): boolean {
   try {
-    return isSame(unpackValue(packValue(copyOf(edit))), edit);
+    return isSame(unpackValue(packValue(copyOf(value))), value);
   } catch {
     return false;
   }
