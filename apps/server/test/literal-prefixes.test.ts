@@ -56,3 +56,11 @@ it("is literal, and the server warns if it looks like a claim", async () => {
   const { literalPrefixes } = (await ask(server, "/status")).body as { literalPrefixes?: unknown };
   expect(literalPrefixes).toMatchObject(literal.map((prefix) => ({ issuer: "app", prefix })));
 });
+
+it("the server warns of a merge rule whose prefix looks like a pattern", async () => {
+  const { log, lines } = collectLog("s1");
+  const mergeRules = { "cart:*": "union", "users/:id/": "largest", "scores/": "largest" } as const;
+  await alone({ mergeRules, log });
+  const warned = lines.filter(({ event }) => event === "literal-prefix");
+  expect(warned.map(({ prefix }) => prefix)).toEqual(["cart:*", "users/:id/"]);
+});

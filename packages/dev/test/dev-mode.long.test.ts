@@ -120,6 +120,8 @@ describe("options", () => {
     writeFileSync(rules, '{ "numbers/": { "role": "robot" } }');
     await expect.poll(() => warn.mock.lastCall?.[0]).toMatch(/^The earlier rules stay: .*as role/);
     expect(await write()).toBe("VC_NOT_ALLOWED");
+    writeFileSync(rules, '{ "cards/$id/approvals/": { "role": "admin" } }');
+    await expect.poll(() => warn.mock.lastCall?.[0]).toContain("a path is no pattern");
   });
 });
 

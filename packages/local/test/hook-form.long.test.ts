@@ -60,6 +60,21 @@ test("tabbing past a select keeps a value that it does not offer", async () => {
   await stored({ title: "rye", meta: { status: "new", note: "soon" } });
 });
 
+test("empty inputs for an absent date and number are no edits", async () => {
+  const more = ({ register }: UseFormReturn) => [
+    h("input", { key: 1, type: "date", ...register("due", { valueAsDate: true }) }),
+    h("input", { key: 2, type: "number", ...register("size", { valueAsNumber: true }) }),
+  ];
+  const { now, stored } = await openForm({}, { autosave: false, more });
+  now.form.setValue("title", "mistake");
+  now.form.reset();
+  expect(now.draft.isDirty).toBe(false);
+  now.form.setValues({ title: "rye" });
+  await now.draft.save();
+  await stored({ title: "rye" });
+  await eventually(() => expect(now.form.formState.isDirty).toBe(false));
+});
+
 test("a reset with some of the fields removes no other", async () => {
   const { now, stored } = await openForm({ owner: "bob", meta: { a: 1, b: 2 } });
   now.form.reset({ title: "rye", meta: { a: 3 } });
@@ -78,8 +93,10 @@ test("a reset shows the last values of a record that is deleted", async () => {
 });
 
 test("saves a value that a child sets when it mounts, or while the form is hidden", async () => {
-  const Child = ({ setValue }: Pick<UseFormReturn, "setValue">) =>
-    void useEffect(() => setValue("owner", "ann"), [setValue]);
+  const Child = ({ setValue }: Pick<UseFormReturn, "setValue">) => {
+    useEffect(() => setValue("owner", "ann"), [setValue]);
+    return null;
+  };
   const { now, show, stored } = await openForm({}, { more: (form) => h(Child, form) });
   await stored({ owner: "ann" });
   show("hidden");

@@ -166,6 +166,11 @@ describe.skipIf(chromiumPath === undefined)(`forms${skipped}`, { timeout: 180_00
       await app.shows("rows.0.text", "Bob's");
       await app.page.keyboard.type("d");
       await app.stored({ rows: [{ text: "Bob's" }, { text: "b cd" }] });
+      await app.page.keyboard.press("ArrowLeft");
+      await app.edit({ rows: [{ text: "new" }, { text: "Bob's" }, { text: "b cd" }] });
+      await app.page.locator('[name="rows.2.text"]:focus').waitFor();
+      await app.page.keyboard.type("-");
+      await app.stored({ rows: [{ text: "new" }, { text: "Bob's" }, { text: "b c-d" }] });
       expect(app.complaints).toEqual([]);
     });
   });

@@ -1,4 +1,5 @@
 /** Log lines that take more than one call to build. */
+import { placeholderIn } from "@vclock/protocol/internal";
 import type { NodeId } from "@vclock/clock";
 import { formatAddress } from "@vclock/protocol/internal";
 import type { Note } from "@vclock/replica";
@@ -26,6 +27,10 @@ export function logListening(
   if (holdFormat !== undefined)
     log.info({ event: "format-held", holdFormat }, `writes no format newer than ${holdFormat}`);
   warnIfOpen(log, settings);
+  for (const prefix of Object.keys(settings.mergeRules).filter(placeholderIn)) {
+    const message = `the merge rule for ${JSON.stringify(prefix)} covers only keys that start with exactly this text: a prefix is no pattern`;
+    log.warn({ event: "literal-prefix", prefix }, message);
+  }
   if (dataDir !== undefined) void logSetAside(log, dataDir);
 }
 

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { DataDirectoryError, ListenError } from "@vclock/server";
 import { DevError } from "../errors.js";
 import { LOOPBACK } from "../loopback.js";
-import { accessOf, type AccessOptions, replaceFile } from "../server/access.js";
+import { accessOf, type AccessOptions, replaceFile, warningsOf } from "../server/access.js";
 import { type DevServer, type DevServerOptions, startDevServer } from "../server/dev-server.js";
 import { newSecrets } from "../server/secrets.js";
 import { createFolder, findRunning, inUse, secretsFor, START_AFRESH } from "./folder.js";
@@ -155,17 +155,19 @@ function portOf(url: string): number {
   return Number(new URL(url).port);
 }
 
-/** Applies a file of rules whenever it changes. @returns ends that */
+/** Warns of doubtful rules, and applies a file of rules whenever it changes. @returns ends that */
 export function watchRules(
   server: Pick<DevServer, "setAccess">,
   access: AccessOptions,
   warn: (message: string) => void,
 ): () => void {
   const { rules } = access;
+  for (const warning of warningsOf(access)) warn(warning);
   if (typeof rules !== "string") return () => undefined;
   const reload = (): void => {
     try {
       server.setAccess(access);
+      for (const warning of warningsOf(access)) warn(warning);
     } catch (error) {
       warn(`The earlier rules stay: ${(error as Error).message}`);
     }

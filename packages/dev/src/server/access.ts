@@ -9,6 +9,7 @@ import {
   parseAccess,
   type WriteRule,
 } from "@vclock/server/access";
+import { prefixWarnings } from "@vclock/server/internal/issuers";
 import { renameWhenFreeSync } from "@vclock/server/internal/rename";
 import { decodeFile } from "@vclock/trace";
 import { SignJWT } from "jose";
@@ -52,6 +53,12 @@ export function accessOf(options: AccessOptions, secrets: Secrets): AccessDocume
     const message = cause.message.replace(`issuers.${ISSUER}.`, "");
     throw new DevError("VC_DEV_OPTIONS", message, { cause });
   }
+}
+
+/** The rules that only look like patterns. Call it once a server has accepted them. */
+export function warningsOf({ rules }: AccessOptions): string[] {
+  const entry = { rules: typeof rules === "string" ? (readRules(rules) as object) : rules };
+  return prefixWarnings(ISSUER, entry).map(({ message, hint }) => `${message} ${hint}`);
 }
 
 function readRules(path: string): unknown {

@@ -2,7 +2,7 @@
 import { addMembers, type MemberRole, type Space } from "@vclock/local/spaces";
 import { type Client, connect } from "@vclock/sdk";
 import { DevError } from "../errors.js";
-import { ISSUER } from "../server/access.js";
+import { ISSUER, warningsOf } from "../server/access.js";
 import { type DevServer, startDevServer } from "../server/dev-server.js";
 import type { TestApp, TestAppOptions, TestDevice, TestDeviceOptions } from "./api.js";
 import { type Device, openDevice } from "./device.js";
@@ -36,6 +36,7 @@ export async function startTestApp(options: TestAppOptions = {}): Promise<TestAp
   await checkTimer(setImmediate);
   const server = await startDevServer(access);
   try {
+    for (const warning of warningsOf(access)) console.warn(`vclock: ${warning}`);
     const timeouts = { timeoutMs: TIMEOUT_MS, connectTimeoutMs: TIMEOUT_MS };
     const backend = await connect({
       servers: server.address,

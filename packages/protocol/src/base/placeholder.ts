@@ -10,5 +10,5 @@ const PLACEHOLDER = /(?:^|\/)([$:][a-z_]\w*|<[\w -]+>|\[[\w.]+\]|\*+|\+)(?=\/|$)
  * placeholderIn("cards/$id/approvals/") //=> "$id"
  */
 export function placeholderIn(prefix: string): string | undefined {
-  return PLACEHOLDER.exec(prefix)?.[1];
+  return PLACEHOLDER.exec(prefix)?.[1] ?? (prefix.endsWith("*") ? "*" : undefined);
 }

@@ -8,6 +8,7 @@
 import type { Fields } from "@vclock/protocol/internal";
 import type { Draft } from "../api.js";
 import { copyOf, isObject, isSame, own } from "../model/values.js";
+import { keepFocus } from "./keep-focus.js";
 
 /** The part of react-hook-form that this uses. A name is a path, such as `rows.0.text`. */
 export interface LibraryForm {
@@ -96,7 +97,7 @@ export class FormBinding {
       (field) => !isSameOrBlank(own(this.#ofForm, field), own(now, field)),
     );
     if (changed.length === 0) return;
-    if (isSame(now, this.#defaults)) draft.reset();
+    if (isSameOrBlank(this.#defaults, now)) draft.reset();
     else
       for (const field of changed)
         draft.set({ [field]: completed(own(now, field), own(draft.values, field)) });
@@ -117,6 +118,7 @@ export class FormBinding {
   #write(name: string, shown: unknown, value: unknown): void {
     if (isSame(shown, value)) return;
     const children = childrenOf(shown, value);
+    if (!children && Array.isArray(shown) && Array.isArray(value)) keepFocus(name, shown, value);
     // A group of checkboxes is one input for a whole array.
     const isOneInput = Array.isArray(value) && !value.some(isObject);
     if (children === undefined || isOneInput || children.some(([step]) => SEPARATOR.test(step)))
@@ -167,5 +169,6 @@ function isSameOrBlank(before: unknown, now: unknown): boolean {
 
 function isBlank(value: unknown): boolean {
   if (Array.isArray(value) || isObject(value)) return Object.values(value).every(isBlank);
-  return value !== 0 && !value;
+  // An empty input with `valueAsDate` has an invalid date.
+  return value instanceof Date ? Number.isNaN(value.getTime()) : value !== 0 && !value;
 }

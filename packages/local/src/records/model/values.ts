@@ -29,6 +29,8 @@ export function copyOf(value: unknown, depth = 0): unknown {
 /** Whether two values would be equal once they are stored. */
 export function isSame(a: unknown, b: unknown): boolean {
   if (typeof a !== "object" || typeof b !== "object") return a === b || Object.is(a, b);
+  // An empty date input gives an invalid date, which `isEqual` finds unequal to itself.
+  if (a instanceof Date && b instanceof Date) return Object.is(a.getTime(), b.getTime());
   return isEqual(a, b) || isEqual(copyOf(a), copyOf(b));
 }
 
