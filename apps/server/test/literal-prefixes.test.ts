@@ -59,8 +59,13 @@ it("is literal, and the server warns if it looks like a claim", async () => {
 
 it("the server warns of a merge rule whose prefix looks like a pattern", async () => {
   const { log, lines } = collectLog("s1");
-  const mergeRules = { "cart:*": "union", "users/:id/": "largest", "scores/": "largest" } as const;
+  const mergeRules = {
+    "cart:*": "union",
+    "users/:id/": "largest",
+    "a/.+/": "union",
+    "scores/": "largest",
+  } as const;
   await alone({ mergeRules, log });
   const warned = lines.filter(({ event }) => event === "literal-prefix");
-  expect(warned.map(({ prefix }) => prefix)).toEqual(["cart:*", "users/:id/"]);
+  expect(warned.map(({ prefix }) => prefix)).toEqual(["cart:*", "users/:id/", "a/.+/"]);
 });
