@@ -32,6 +32,11 @@ catalog:
   "@tanstack/vue-db": 0.2.1
   "@testing-library/dom": 10.4.2
   "@testing-library/react": 16.3.3
+  "@tiptap/core": 3.35.3
+  "@tiptap/extension-collaboration": 3.35.3
+  "@tiptap/extension-collaboration-caret": 3.35.3
+  "@tiptap/extension-unique-id": 3.35.3
+  "@tiptap/starter-kit": 3.35.3
   "@types/cross-spawn": 6.0.6
   "@types/node": ^20.19.0
   "@types/oidc-provider": 9.16.1
@@ -50,6 +55,7 @@ catalog:
   fflate: ~0.8.4
   happy-dom: 21.0.4
   https-proxy-agent: ~9.1.1
+  ivya: 1.8.2
   jose: ~6.3.1
   jsdom: 27.3.0
   knip: 6.44.2

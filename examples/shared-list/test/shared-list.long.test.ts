@@ -1,11 +1,13 @@
-/** Two users in Chromium, against what `npm start` runs. */
+/** Two users in Chromium, Firefox and WebKit, against what `npm start` runs. */
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 
 import { chromiumPath, skipped } from "@vclock/toolkit/browser";
+import { OTHER_BROWSERS } from "@vclock/toolkit/browsers/other-browsers";
 import type { Page } from "playwright-core";
-import { afterEach, beforeAll, describe, expect, it } from "vitest";
+import { afterEach, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { type Demo, startDemo } from "./support/demo.js";
+import { type Devices, inChromium, inOther } from "./support/devices.js";
 import {
   add,
   button,
@@ -26,16 +28,17 @@ import {
 } from "./support/steps.js";
 
 let demo: Demo;
+let devices: Devices;
 let round = 0;
 
 /** Two new users, who share a project with the item "Milk". */
 async function share(role?: string): Promise<[ann: Page, bob: Page, link: string]> {
-  round += 1;
-  const ann = await signIn(await demo.newDevice(), `ann${round}`);
+  const ann = await signIn(await devices.newDevice(), `ann${round}`);
   await createProject(ann, "Groceries");
   await add(ann, "Milk");
-  const link = await invite(ann, role);
-  const bob = await signIn(await demo.newDevice(), `bob${round}`, link);
+  // A device may have an origin of its own.
+  const link = `/${new URL(await invite(ann, role)).hash}`;
+  const bob = await signIn(await devices.newDevice(), `bob${round}`, link);
   await expectTitles(bob, ["Milk"]);
   return [ann, bob, link];
 }
@@ -50,7 +53,12 @@ const expectPhoto = (page: Page) =>
       PATIENT,
     )
     .toBe(90);
-const takePhoto = (page: Page) => page.screenshot({ clip: { x: 0, y: 0, width: 90, height: 60 } });
+async function takePhoto(page: Page): Promise<Buffer> {
+  const url = await page.evaluate(() =>
+    Object.assign(document.createElement("canvas"), { width: 90, height: 60 }).toDataURL(),
+  );
+  return Buffer.from(await (await fetch(url)).arrayBuffer());
+}
 
 /** All that the page keeps in IndexedDB and localStorage, as text. */
 function storedBy(page: Page): Promise<string> {
@@ -82,10 +90,19 @@ describe.skipIf(chromiumPath === undefined)(`the app${skipped}`, { timeout: 300_
     return demo.stop;
   }, 120_000);
 
-  afterEach(async () => {
-    for (const profile of demo.browser.contexts()) await profile.close();
-    expect(demo.uncaught.splice(0)).toEqual([]);
+  describe("in Chromium", () => story(async () => inChromium(demo), { hasPlainHost: true }));
+  for (const kind of OTHER_BROWSERS)
+    describe.runIf(kind.isInstalled)(`in ${kind.name}`, () => story(() => inOther(kind, demo)));
+});
+
+/** @param hasPlainHost whether the browser knows the name in `demo.plainOrigin` */
+function story(start: () => Promise<Devices>, { hasPlainHost = false } = {}): void {
+  beforeAll(async () => {
+    devices = await start();
+    return () => devices.close();
   });
+  beforeEach(() => void (round += 1));
+  afterEach(async () => expect(await devices.reset()).toEqual([]), 120_000);
 
   it("merges edits of different fields, and lists a conflict with its authors and times", async () => {
     const [ann, bob] = await share();
@@ -104,7 +121,7 @@ describe.skipIf(chromiumPath === undefined)(`the app${skipped}`, { timeout: 300_
         ]);
     }
     await choicesOf(ann, "Title").filter({ hasText: "Soy" }).press("Enter");
-    await ann.locator("h2:focus").waitFor();
+    await expect.poll(() => ann.evaluate("document.activeElement.tagName"), PATIENT).toBe("H2");
     for (const page of [ann, bob]) {
       await expectNoConflicts(page);
       await rowOf(page, "Soy milk").getByText(`1 Jun · bob${round}`).waitFor();
@@ -191,13 +208,17 @@ describe.skipIf(chromiumPath === undefined)(`the app${skipped}`, { timeout: 300_
     for (const page of [ann, bob]) await expectNote(page, "Friday: Shop at six. Bring bags.");
   });
 
-  it("sorts and filters, on plain http", async () => {
-    const page = await demo.newDevice({ baseURL: demo.plainOrigin });
-    await signIn(page, "cleo");
-    expect(await page.evaluate("isSecureContext")).toBe(false);
+  it(`sorts and filters${hasPlainHost ? ", on plain http" : ""}`, async () => {
+    const cleo = `cleo${round}`;
+    const page = await signIn(
+      await devices.newDevice(),
+      cleo,
+      hasPlainHost ? demo.plainOrigin : "/",
+    );
+    expect(await page.evaluate("isSecureContext")).toBe(!hasPlainHost);
     await createProject(page, "Chores");
     for (const title of ["Dust", "Wash", "Cook"]) await add(page, title);
-    await edit(page, "Wash", { due: "2030-01-02", assignee: "cleo", photo: await takePhoto(page) });
+    await edit(page, "Wash", { due: "2030-01-02", assignee: cleo, photo: await takePhoto(page) });
     await edit(page, "Dust", { due: "2030-01-01" });
     await rowOf(page, "Cook").getByRole("checkbox").click();
     await expectTitles(page, ["Cook", "Wash", "Dust"]);
@@ -259,7 +280,7 @@ describe.skipIf(chromiumPath === undefined)(`the app${skipped}`, { timeout: 300_
   });
 
   it("warns of pending changes at sign-out, and wipes the device in all tabs", async () => {
-    const page = await signIn(await demo.newDevice(), "dan");
+    const page = await signIn(await devices.newDevice(), `dan${round}`);
     await createProject(page, "Secrets");
     await add(page, "Synced");
     await edit(page, "Synced", { photo: await takePhoto(page) });
@@ -281,12 +302,12 @@ describe.skipIf(chromiumPath === undefined)(`the app${skipped}`, { timeout: 300_
     for (const tab of [page, other]) await tab.getByLabel("Your name").waitFor();
     await expect
       .poll(() => storedBy(page), PATIENT)
-      .not.toMatch(/Secrets|Synced|Pending|dan\b|Blob|PNG/);
+      .not.toMatch(/Secrets|Synced|Pending|dan\d|Blob|PNG/);
     await page.context().setOffline(false);
-    await signIn(page, "dan");
+    await signIn(page, `dan${round}`);
     await expectTitles(page, ["Synced"]);
   });
-});
+}
 
 it("has fewer than 60 lines of sync code", async () => {
   const code = await readFile(join(import.meta.dirname, "../src/sync.ts"), "utf8");

@@ -13,9 +13,15 @@ import { freePorts, LOOPBACK } from "@vclock/toolkit/ports";
 import { serverCommand, ServerProcess } from "@vclock/toolkit/server-process";
 import { type BrowserContext, chromium } from "playwright-core";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
-import { CHROMIUM_FLAGS, freeze, openTab, type Tab } from "./support/browser.js";
-import { deviceOf, evict, LARGE, useApp } from "./support/browser-device.js";
-import { type BarePage, OTHER_BROWSERS, type Profile } from "./support/other-browsers.js";
+import {
+  type BarePage,
+  CHROMIUM_FLAGS,
+  freeze,
+  openTab,
+  type Profile,
+  type Tab,
+} from "./support/browser.js";
+import { allBrowsers, deviceOf, evict, LARGE, useApp } from "./support/browser-device.js";
 import { all, eventually, temporaryFolder, valuesOf } from "./support/world.js";
 
 const DAY_MS = 86_400_000;
@@ -26,14 +32,6 @@ const SERVER = join(
 );
 
 const app = useApp();
-const BROWSERS = [
-  {
-    name: `Chromium${skipped}`,
-    isInstalled: chromiumPath !== undefined,
-    newProfile: app.newProfile,
-  },
-  ...OTHER_BROWSERS,
-];
 
 async function optionsOf(count: number, more: Pick<ServerOptions, "accessFile"> = {}) {
   const ports = await freePorts(2 * count);
@@ -93,7 +91,7 @@ async function startIssuer() {
   return { accessFile, token };
 }
 
-for (const { name, isInstalled, newProfile } of BROWSERS)
+for (const { name, isInstalled, newProfile } of allBrowsers(app.newProfile))
   describe.runIf(isInstalled)(`in ${name}`, { timeout: 240_000 }, () =>
     inAnyBrowser(newProfile, name.startsWith("Chromium") || process.env["FULL"] !== undefined),
   );

@@ -10,7 +10,12 @@ import { nameOf } from "../ui/format.js";
 export function LostMembers({ project: { local, space } }: { project: Project }): ReactNode {
   const [lost, setLost] = useState<Awaited<ReturnType<Space["lostMembers"]>>>([]);
   const status = useStatus(local);
-  useEffect(() => void space.lostMembers().then(setLost), [space, status]);
+  useEffect(() => {
+    space.lostMembers().then(setLost, (error: { code?: string }) => {
+      // The user may just have signed out, in any tab.
+      if (error.code !== "VC_CLOSED") throw error;
+    });
+  }, [space, status]);
   return lost.map(({ id, user, role }) =>
     role === "none" ? null : (
       <p key={id} className="notice" role="alert">

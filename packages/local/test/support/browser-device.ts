@@ -1,22 +1,37 @@
 /**
  * The setup of tests in browsers: the app's server, and devices whose network the test controls.
  */
-import { launch } from "@vclock/toolkit/browser";
+import { chromiumPath, launch, skipped } from "@vclock/toolkit/browser";
+import {
+  type BrowserKind,
+  OTHER_BROWSERS,
+  type OtherBrowser,
+  type Preferences,
+} from "@vclock/toolkit/browsers/other-browsers";
 import { LOOPBACK } from "@vclock/toolkit/ports";
 import { TcpLink } from "@vclock/toolkit/tcp-link";
 import type { Browser, BrowserContext } from "playwright-core";
 import { afterAll, beforeAll, onTestFinished } from "vitest";
-import { CHROMIUM_FLAGS, openTab, serveApp, type TabOptions } from "./browser.js";
-import type { BarePage, Profile } from "./other-browsers.js";
+import {
+  type BarePage,
+  CHROMIUM_FLAGS,
+  openTab,
+  type Profile,
+  serveApp,
+  type TabOptions,
+} from "./browser.js";
 
 /** More bytes than any request but a push has. */
 export const LARGE = 4_000;
 
-/** Call it in a `describe`. It serves the app, and starts Chromium for the first profile. */
-export function useApp() {
+/**
+ * Call it in a `describe`. It serves the app, and starts Chromium for the first profile.
+ * @param more as for `serveApp`
+ */
+export function useApp(more?: string) {
   let app: Awaited<ReturnType<typeof serveApp>>;
   let chromium: Promise<Browser> | undefined;
-  beforeAll(async () => void (app = await serveApp()), 120_000);
+  beforeAll(async () => void (app = await serveApp(more)), 120_000);
   afterAll(async () => {
     await (await chromium)?.close();
     app?.server.close();
@@ -32,6 +47,27 @@ export function useApp() {
       return profile;
     },
   };
+}
+
+/** For tests that run in each browser. @param inChromium the `newProfile` of the app */
+export function allBrowsers(inChromium: () => Promise<Profile>) {
+  const others = OTHER_BROWSERS.map((kind) => ({
+    name: kind.name,
+    isInstalled: kind.isInstalled,
+    newProfile: (): Promise<Profile> => profileIn(kind),
+  }));
+  const isInstalled = chromiumPath !== undefined;
+  return [{ name: `Chromium${skipped}`, isInstalled, newProfile: inChromium }, ...others];
+}
+
+/** Firefox or WebKit, until the test ends. */
+export async function profileIn(
+  kind: BrowserKind,
+  preferences?: Preferences,
+): Promise<OtherBrowser> {
+  const browser = await kind.launch(preferences);
+  onTestFinished(() => browser.close());
+  return browser;
 }
 
 /** A profile of a browser, which reaches each server through a link. */

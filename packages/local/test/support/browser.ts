@@ -4,11 +4,23 @@ import { readFile } from "node:fs/promises";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { LEAN_FLAGS } from "@vclock/toolkit/browser";
+import { OBEY } from "@vclock/toolkit/browsers/remote-page";
 import { LOOPBACK } from "@vclock/toolkit/ports";
 import type { Page } from "playwright-core";
 import { expect, onTestFinished, vi } from "vitest";
 import { bundle } from "./bundle.js";
-import { type BarePage, OBEY, type Profile } from "./other-browsers.js";
+
+/** What the tests that run in all browsers use of Playwright's page. */
+export interface BarePage {
+  goto(url: string, options: { timeout: number }): Promise<unknown>;
+  evaluate(code: string): Promise<unknown>;
+  on(event: "pageerror", listener: (error: Error) => void): unknown;
+  close(): Promise<void>;
+}
+
+export interface Profile<P extends BarePage = BarePage> {
+  newPage(): Promise<P>;
+}
 
 /** Chromium then finds no host but this one. */
 export const CHROMIUM_FLAGS = [
@@ -21,12 +33,14 @@ const LIMIT_MS = 90_000;
 const RELEASED = new URL("../../testdata/bundle-403efd15.min.js", import.meta.url);
 const APP = `
   import { openLocal } from "@vclock/local";
+  import { connect } from "@vclock/sdk";
   import { checkStorage } from "@vclock/local/conformance";
   import * as hooks from "@vclock/local/react";
   import * as React from "react";
   import { createRoot } from "react-dom/client";
+  import { fileStorageOf } from "../../src/storage/file-storages.ts";
   import { indexedDbStorage } from "../../src/storage/indexed-db.ts";
-  Object.assign(globalThis, hooks, { openLocal, checkStorage, React, createRoot, indexedDbStorage });`;
+  Object.assign(globalThis, hooks, { openLocal, connect, checkStorage, React, createRoot, fileStorageOf, indexedDbStorage });`;
 
 /** @param more a module whose exports become globals of each tab */
 export async function serveApp(more = "") {
@@ -38,7 +52,7 @@ export async function serveApp(more = "") {
     else if (url === "/403efd15.js")
       response.setHeader("content-type", "text/javascript").end(released);
     else
-      response.setHeader("content-type", "text/html").end(`<title>app</title><main></main>${OBEY}`);
+      response.setHeader("content-type", "text/html").end(`${OBEY}<title>app</title><main></main>`);
   });
   await once(server.listen(0, LOOPBACK), "listening");
   return { origin: `http://${LOOPBACK}:${(server.address() as AddressInfo).port}`, server };
