@@ -117,6 +117,11 @@ it("notifies its clients when it stops", async () => {
   expect(client.notices).toMatchObject([{ code: "stopped" }]);
 });
 
+it("accepts a path with percent-encoded letters", async () => {
+  const url = socketUrl(await alone()).replace("socket", "s%6Fcke%74");
+  await expect(TestClient.over(await RawConnection.overWebSocket(url))).resolves.toBeDefined();
+});
+
 it("ignores the offer of an upgrade on other paths", async () => {
   const server = await alone();
   const headers = { connection: "Upgrade", upgrade: "h2c", "content-type": "text/plain" };

@@ -1,6 +1,7 @@
 /** Adapts how Node receives requests: which are upgrades, and how much of a body it reads ahead. */
 import { IncomingMessage } from "node:http";
 import type { Socket } from "node:net";
+import { unescape } from "node:querystring";
 import { WEBSOCKET_PATH } from "@vclock/protocol/internal";
 import { BodyBuffer } from "./body-buffer.js";
 
@@ -15,7 +16,7 @@ export class Request extends IncomingMessage {
    * ordinary.
    */
   get upgrade(): boolean {
-    return this.offersUpgrade && (this.url === WEBSOCKET_PATH || this.method === "CONNECT");
+    return this.offersUpgrade && (isWebSocketPath(this.url) || this.method === "CONNECT");
   }
 
   set upgrade(offers: boolean) {
@@ -43,6 +44,11 @@ export class Request extends IncomingMessage {
     this.#unread = undefined;
     if (unread !== undefined) super.push(unread.bytes);
   }
+}
+
+/** In Firefox, the SDK may percent-encode some of its letters. */
+function isWebSocketPath(url = ""): boolean {
+  return unescape(url) === WEBSOCKET_PATH;
 }
 
 /**

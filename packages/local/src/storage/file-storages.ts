@@ -41,8 +41,7 @@ function inMemory(files: FilesInMemory): FileStorage {
 
 function inIndexedDb(database: string): FileStorage {
   const transactions = new FileTransactions(database);
-  const transact: FileTransactions["run"] = (durability, work) =>
-    transactions.run(durability, work);
+  const transact: FileTransactions["run"] = (...args) => transactions.run(...args);
   const piecesOf = (name: string): IDBKeyRange => IDBKeyRange.bound([name], [name, Infinity]);
   return {
     list: () => transact<StoredFile[]>("relaxed", (files) => files.getAll()),
@@ -69,10 +68,12 @@ function inIndexedDb(database: string): FileStorage {
         return files.put({ name, size: blob.size, usedAtMs }, name);
       });
     },
-    remove: (name) =>
-      transact("strict", (files, pieces) => {
+    remove(name) {
+      const work = (files: IDBObjectStore, pieces: IDBObjectStore): IDBRequest<undefined> => {
         pieces.delete(piecesOf(name));
         return files.delete(name);
-      }),
+      };
+      return transact("strict", work, { onlyDeletes: true });
+    },
   };
 }

@@ -2,6 +2,7 @@
  * Runs work on the database of files. Calls that wait together share a transaction, because each
  * transaction waits for the one before, and often for the disk.
  */
+import { isQuotaError } from "./storage.js";
 
 const STORES = ["files", "pieces"];
 
@@ -10,6 +11,7 @@ type Work<R> = (files: IDBObjectStore, pieces: IDBObjectStore) => IDBRequest<R>;
 interface Call {
   readonly durability: IDBTransactionDurability;
   readonly work: Work<unknown>;
+  readonly onlyDeletes: boolean;
   readonly resolve: (result: never) => void;
   readonly reject: (error: unknown) => void;
 }
@@ -24,9 +26,14 @@ export class FileTransactions {
   }
 
   /** @param work runs again if its transaction fails, since another call may be the cause */
-  run<R>(durability: IDBTransactionDurability, work: Work<R>): Promise<R> {
+  run<R>(
+    durability: IDBTransactionDurability,
+    work: Work<R>,
+    { onlyDeletes = false }: { readonly onlyDeletes?: boolean } = {},
+  ): Promise<R> {
     return new Promise((resolve, reject) => {
-      if (this.#calls.push({ durability, work: work as Work<unknown>, resolve, reject }) === 1)
+      const call = { durability, work: work as Work<unknown>, onlyDeletes, resolve, reject };
+      if (this.#calls.push(call) === 1)
         this.#working = this.#working.then(() => this.#settle(this.#calls.splice(0)));
     });
   }
@@ -49,17 +56,25 @@ export class FileTransactions {
     });
     await ended(opening, "success", "error");
     try {
-      const durability = calls.some((call) => call.durability === "strict") ? "strict" : "relaxed";
-      const transaction = opening.result.transaction(STORES, "readwrite", { durability });
-      const files = transaction.objectStore("files");
-      const pieces = transaction.objectStore("pieces");
-      const requests = calls.map(({ work }) => work(files, pieces));
-      await ended(transaction, "complete", "abort");
-      return requests;
+      return await transact(opening.result, calls);
+    } catch (error) {
+      if (!isQuotaError(error) || !calls.every((call) => call.onlyDeletes)) throw error;
+      // In Firefox, a delete needs room, except right after a quota error on the same connection.
+      return await transact(opening.result, calls);
     } finally {
       opening.result.close();
     }
   }
+}
+
+async function transact(database: IDBDatabase, calls: readonly Call[]): Promise<IDBRequest[]> {
+  const durability = calls.some((call) => call.durability === "strict") ? "strict" : "relaxed";
+  const transaction = database.transaction(STORES, "readwrite", { durability });
+  const files = transaction.objectStore("files");
+  const pieces = transaction.objectStore("pieces");
+  const requests = calls.map(({ work }) => work(files, pieces));
+  await ended(transaction, "complete", "abort");
+  return requests;
 }
 
 function ended(

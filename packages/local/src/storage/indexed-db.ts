@@ -25,7 +25,7 @@ const FIRST = -2;
 const VACUUM_EVERY_MS = 5_000;
 const VACUUM_PAUSE_MS = 100;
 const VACUUM_READS = 500;
-const VACUUMS_MAX = 6;
+const RETRIES_MAX = 6;
 
 /**
  * @param onRemoved called when the browser, the user or a script removes the database. The next use
@@ -51,17 +51,30 @@ export function indexedDbStorage(name: string, onRemoved: () => void): DeviceSto
       return database.transaction(ENTRIES, mode, { durability: "strict" }).objectStore(ENTRIES);
     };
     let store: IDBObjectStore | undefined;
+    let end: Promise<void> | undefined;
     try {
       // A browser can close the connection without an event.
       store = await begin().catch<IDBObjectStore>(() => close().then(begin));
-      const end = mode === "readwrite" && endOf(store.transaction);
+      if (mode === "readwrite") end = endOf(store.transaction);
       return (await Promise.all([work(store), end]))[0];
     } catch (error) {
       if (store !== undefined) abort(store);
+      // A request fails before its transaction does, and `free` must come after both.
+      await end?.catch(() => {});
       if (!isQuotaError(error)) await close();
       throw error;
     }
   };
+  /**
+   * Runs a transaction that only deletes. In Chromium, that needs no room. In Firefox, it does,
+   * unless the last transaction has exceeded the quota. The next one then frees all the room that
+   * it can, and throws on a `put`. So each quota error must be followed by this function.
+   */
+  const free = (work: (store: IDBObjectStore) => Promise<unknown>): Promise<unknown> =>
+    transact(work).catch((error: unknown) => {
+      if (!isQuotaError(error)) throw error;
+      return transact(work);
+    });
   /**
    * Chromium counts deleted data against the quota until its LevelDB compacts, and it has no call
    * for that. Deleting any database flushes the log, and reads that miss then merge the files.
@@ -71,7 +84,7 @@ export function indexedDbStorage(name: string, onRemoved: () => void): DeviceSto
     indexedDB.deleteDatabase(`${name}:vacuum`);
     for (let round = 0; round < 3; round++) {
       await pause(VACUUM_PAUSE_MS, undefined);
-      await transact(async (store) => {
+      await free(async (store) => {
         const missing = Array.from({ length: VACUUM_READS }, () => resultOf(store.get(0)));
         // Only a write makes Chromium measure the files again.
         await Promise.all([...missing, resultOf(store.delete(0))]);
@@ -79,19 +92,20 @@ export function indexedDbStorage(name: string, onRemoved: () => void): DeviceSto
     }
     vacuumedAtMs = performance.now();
   };
-  const append = async (entry: OwnEntry, vacuums = 0): Promise<boolean> => {
+  const append = async (entry: OwnEntry, retries = 0): Promise<boolean> => {
     try {
       return await transact((store) => write(store, entry));
     } catch (error) {
+      if (!isQuotaError(error)) throw error;
       // A vacuum may not free all that it could, and what fits into the reserve must not fail.
       const mustFit = entry.usesReserve && entry.bytes.length < HALF_RESERVE_BYTES;
-      if (!isQuotaError(error) || vacuums === (mustFit ? VACUUMS_MAX : 1)) throw error;
-      if (!entry.usesReserve && performance.now() < vacuumedAtMs + VACUUM_EVERY_MS) throw error;
-      // A transaction that only deletes needs no room.
-      for (const key of RESERVE.slice(halvesKept(entry)))
-        await transact((store) => resultOf(store.delete(key)));
-      await vacuum().catch(() => {});
-      return append(entry, vacuums + 1);
+      const isLast = retries === (mustFit ? RETRIES_MAX : 1);
+      const spent = RESERVE.slice(halvesKept(entry));
+      await free((store) => Promise.all(spent.map((key) => resultOf(store.delete(key)))));
+      if (isLast) throw error;
+      const isDue = entry.usesReserve || performance.now() >= vacuumedAtMs + VACUUM_EVERY_MS;
+      if (isDue) await vacuum().catch(() => {});
+      return append(entry, retries + 1);
     }
   };
   const readUnlessLost = async (after: number, last: number): Promise<Uint8Array[] | undefined> => {
@@ -99,7 +113,7 @@ export function indexedDbStorage(name: string, onRemoved: () => void): DeviceSto
       for (;;) {
         const entries = await transact((store) => read(store, after, last), "readonly");
         if (entries !== undefined) return entries;
-        await transact(deleteReplaced);
+        await free(deleteReplaced);
       }
     } catch (error) {
       if ((error as Error).name !== "NotReadableError") throw error;
@@ -109,7 +123,7 @@ export function indexedDbStorage(name: string, onRemoved: () => void): DeviceSto
   /** A lost file aborts the transaction, so each entry is read in its own transaction. */
   const salvage = async (after: number): Promise<Uint8Array[]> => {
     const entries: Uint8Array[] = [];
-    await transact(deleteReplaced);
+    await free(deleteReplaced);
     for (const key of await transact((store) => resultOf(store.getAllKeys(positions(after)))))
       entries.push(...((await readUnlessLost(Number(key) - 1, Number(key))) ?? [new Uint8Array()]));
     return entries;
@@ -121,7 +135,7 @@ export function indexedDbStorage(name: string, onRemoved: () => void): DeviceSto
       const isWritten = await append(entry);
       if (isWritten && entry.replaces) {
         // If this fails, the next read deletes the replaced entries.
-        await transact(deleteReplaced).catch(() => {});
+        await free(deleteReplaced).catch(() => {});
         vacuumedAtMs = -Infinity;
       }
       return isWritten;

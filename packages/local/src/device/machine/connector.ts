@@ -269,7 +269,9 @@ export class Connector {
     this.faults++;
     if (!stays) this.#server = (this.#server + 1) % servers;
     // An attempt that a busy server has left waiting was a pause in itself.
-    this.#backoff.fail(servers, this.#dialling ? nowMs - this.#dialledAtMs : 0);
+    const waitedMs = this.#dialling ? nowMs - this.#dialledAtMs : 0;
+    const isUnreachable = failure.code === "VC_CONNECT_FAILED";
+    this.#backoff.fail(servers, waitedMs, isUnreachable ? config.reconnectMsMax : undefined);
     if (failure.detail === "banned" && failure.code === "VC_NOT_ALLOWED")
       this.#backoff.pause(BANNED_MS);
     this.#close(true);

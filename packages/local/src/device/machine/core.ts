@@ -108,9 +108,9 @@ export class Backoff {
    * @param round after so many failures, the pause doubles
    * @param waitedMs how much of the pause has passed already
    */
-  fail(round: number = 1, waitedMs: number = 0): void {
+  fail(round: number = 1, waitedMs: number = 0, pauseMsMax: number = BACKOFF_MS_MAX): void {
     const pauseMs = BACKOFF_MS_FIRST * 2 ** Math.floor(this.#failures++ / round);
-    this.pause(Math.min(pauseMs, BACKOFF_MS_MAX / round));
+    this.pause(Math.min(pauseMs, pauseMsMax / round));
     this.#untilMs -= waitedMs;
   }
 
