@@ -3,8 +3,7 @@
  * place of the first step, which needs a registry, the project gets links to the packages of this
  * repository.
  */
-import { execFile, spawn } from "node:child_process";
-import { once } from "node:events";
+import { execFile } from "node:child_process";
 import {
   mkdirSync,
   mkdtempSync,
@@ -24,12 +23,20 @@ import type { Locator } from "playwright-core";
 import { describe, expect, it, onTestFinished } from "vitest";
 
 import { root } from "../src/documents.js";
+import {
+  click,
+  envOf,
+  expectTitles,
+  FILE,
+  MAIN,
+  patience,
+  section,
+  startVite,
+  VITE,
+  writeSection,
+} from "./first-app.js";
 
-const guide = ["docs/start/first-app.md", "docs/apps/production.md"]
-  .map((page) => readFileSync(join(root, page), "utf8"))
-  .join("\n");
 const run = promisify(execFile);
-const patience = { timeout: 60_000 };
 
 /** The packages of the project, by the folder that depends on them. */
 const PACKAGES = {
@@ -45,12 +52,6 @@ const PACKAGES = {
   ],
 };
 
-const VITE = "node_modules/vite/bin/vite.js";
-const DASHBOARD = /vclock: +(http\S+)\n/;
-const FILE = /`([\w./]+)`:\n\n```(?:ts no-run|tsx|json)\n(.*?)^```/gms;
-const EDIT =
-  /In `([\w./]+)`, (?:add `([^`]+)`, and )?put `([^`]+)` (before|in place of) `([^`]+)`/g;
-
 /** The parts of Vite's template that matter, and what the guide leaves to the reader. */
 const TEMPLATE = {
   "package.json": '{ "type": "module" }',
@@ -59,10 +60,7 @@ const TEMPLATE = {
   "node_modules/@vitejs/plugin-react/index.js": `const include = ["@tanstack/react-db", "react/jsx-dev-runtime"];
     module.exports = () => ({ name: "react", config: () => ({ optimizeDeps: { include } }) });`,
   "src/auth.ts": 'export const signIn = async () => ({ user: "u1", token: async () => "jwt" });',
-  "src/main.tsx": `import { StrictMode } from "react";
-    import { createRoot } from "react-dom/client";
-    import App from "./App.tsx";
-    createRoot(document.getElementById("root")!).render(<StrictMode><App /></StrictMode>);`,
+  "src/main.tsx": MAIN,
   "tsconfig.json": JSON.stringify({
     include: ["src"],
     compilerOptions: {
@@ -79,12 +77,6 @@ const TEMPLATE = {
     },
   }),
 };
-
-function section(heading: string): string {
-  const text = guide.split(/^## /m).find((each) => each.startsWith(`${heading}\n`));
-  if (text === undefined) throw new Error(`The guide has no section "${heading}"`);
-  return text;
-}
 
 /** A folder `list` with the template and its packages, beside a link to this repository. */
 function createProject(): string {
@@ -106,38 +98,12 @@ function createProject(): string {
   return dir;
 }
 
-/** Follows the instructions of a section: its files, and its edits of them. */
+/** Follows a section, and checks the types of the result. */
 async function follow(heading: string, cwd: string): Promise<void> {
-  const text = section(heading);
-  for (const [, file = "", code = ""] of text.matchAll(FILE)) writeFileSync(join(cwd, file), code);
-  for (const [, file = "", line = "", code = "", where, old = ""] of text.matchAll(EDIT)) {
-    const before = readFileSync(join(cwd, file), "utf8");
-    expect(before).toContain(old);
-    const after = before.replace(old, where === "before" ? code + old : code);
-    writeFileSync(join(cwd, file), `${line}\n${after}`);
-  }
+  writeSection(heading, cwd);
   const tsc = join(root, "node_modules/.bin/tsc");
   const { stdout } = await run(tsc, [], { cwd }).catch((error: { stdout: string }) => error);
   expect(stdout).toBe("");
-}
-
-const envOf = (cwd: string) => ({
-  ...process.env,
-  NODE_ENV: undefined,
-  NO_COLOR: "1",
-  XDG_STATE_HOME: join(cwd, "../state"),
-});
-
-/** @returns the dashboard's link, and a function that presses Ctrl-C */
-async function startVite(cwd: string, port: number) {
-  const child = spawn(process.execPath, [VITE, "--port", `${port}`], { cwd, env: envOf(cwd) });
-  const exited = once(child, "exit");
-  const stop = async () => void (child.kill("SIGINT"), await exited);
-  onTestFinished(stop);
-  let printed = "";
-  for (const output of [child.stdout, child.stderr]) output.on("data", (text) => (printed += text));
-  await expect.poll(() => printed, patience).toMatch(DASHBOARD);
-  return { dashboard: DASHBOARD.exec(printed)?.[1] ?? "", stop };
 }
 
 /** Clicks a button, answers its prompt, and returns the text that the prompt has offered. */
@@ -149,12 +115,6 @@ async function answer(within: Locator, name: string, text: string): Promise<stri
   await clicked;
   return dialog.defaultValue();
 }
-
-const click = (within: Locator, name: string) =>
-  within.getByRole("button", { name }).first().click();
-
-const expectTitles = (within: Locator, titles: readonly string[]) =>
-  expect.poll(() => within.locator("p").allInnerTexts(), patience).toEqual(titles);
 
 it("has a first app of under 50 lines", () => {
   const files = [...section("Share a list").matchAll(FILE)].map(([, , code]) => code);
