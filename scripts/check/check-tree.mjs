@@ -281,6 +281,7 @@ const forDeviceLayers = new Set([
   "foundation/index.js",
   "api.js",
   "check-options.js",
+  "synced-event.js",
   "use-until-unmount.js",
 ]);
 

@@ -29,7 +29,7 @@ it("an app with records, React, spaces and files has less than 130 KB of our cod
     app.push(`export { ${ofRecords.join()} } from "@vclock/local/records";`);
     app.push(`export { ${names.join()} } from "@vclock/local/react";`);
     const code = await bundle(app.join("\n"), "production", ["react"]);
-    expect(code.includes("pagehide")).toBe(names.includes("usePresence"));
+    expect(code.includes("already present in")).toBe(names.includes("usePresence"));
     expect(code).not.toContain("followRecords");
     return gzipSync(code, { level: 9 }).length;
   };

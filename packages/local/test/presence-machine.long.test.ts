@@ -80,6 +80,7 @@ class Tab {
       this.#read = undefined;
       return this.input({ type: "readCancelled" });
     }
+    if (write?.announcement.states.length === 0) this.#write = undefined;
     expect([read && this.#read, write && this.#write]).toEqual([undefined, undefined]);
     if (read) this.#read = { ...read, untilMs: nowMs + (read.isListing ? 0 : WAIT_MS) };
     this.#write ??= write;
@@ -235,6 +236,16 @@ describe("the presence machine", () => {
       writes + 1,
       0,
     ]);
+  });
+
+  it("leaves without waiting for the write in flight", () => {
+    const world = new World();
+    const ann = world.open("ann", "a");
+    world.run(2_000);
+    ann.set("moved");
+    expect(ann.effects.write?.announcement.states).toHaveLength(1);
+    ann.set(undefined);
+    expect([ann.effects.write?.announcement.states, ann.effects.hasLeft]).toEqual([[], false]);
   });
 
   it("settles when ten tabs of a user start at once, with eight in the slots", () => {

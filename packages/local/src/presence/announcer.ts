@@ -75,8 +75,8 @@ export class Announcer {
     intervalMs: number,
     online: readonly Online[] | undefined,
   ): Write | undefined {
-    if (this.#inFlight !== undefined) return undefined;
     if (this.#states.length === 0) return this.#leave();
+    if (this.#inFlight !== undefined) return undefined;
     const user = this.#user;
     if (user === undefined || online === undefined) return undefined;
     const slot = this.#keepSlot(online.filter((each) => each.user === user));
@@ -111,7 +111,10 @@ export class Announcer {
     if (this.#failures > 0) this.#allowedAtMs = -Infinity;
   }
 
-  /** At once, because the page may be closing, and only once: otherwise the slot becomes stale. */
+  /**
+   * At once, even while a write is in flight: a page that is closing never gets the reply. And only
+   * once: otherwise the slot becomes stale.
+   */
   #leave(): Write | undefined {
     const shown = this.#shown;
     this.#shown = undefined;

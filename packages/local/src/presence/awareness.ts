@@ -10,6 +10,7 @@ import { InvalidKeyError, InvalidOptionError } from "@vclock/sdk";
 import type { Local } from "../api.js";
 import { checkOptions } from "../check-options.js";
 import { type Failure, failureOf, foundationOf, profileIn } from "../foundation/index.js";
+import { type SyncedDoc, SyncedEvent } from "../synced-event.js";
 import type { Peer } from "./api.js";
 import { type AwarenessState, checkedState } from "./awareness-state.js";
 import { TopicPresence } from "./presence.js";
@@ -38,6 +39,9 @@ export interface AwarenessProvider<Awareness extends YjsAwareness = YjsAwareness
   readonly awareness: Awareness;
   /** Why cursors cannot be seen or sent, as for a `Presence`. */
   readonly error: Failure | undefined;
+  /** As for the provider of `syncDoc`, which the document must have too. */
+  on(event: "synced", listener: () => void): void;
+  off(event: "synced", listener: () => void): void;
   /** Leaves, and removes the other users' states. `doc.destroy()` does so too. */
   close(): Promise<void>;
 }
@@ -86,6 +90,7 @@ class Provider<Awareness extends YjsAwareness> implements AwarenessProvider<Awar
   readonly awareness: Awareness;
   readonly #presence: TopicPresence<unknown>;
   readonly #nameOf: (user: string) => string;
+  readonly #synced: SyncedEvent;
   readonly #stops: (() => void)[];
   /** By the id of the peer. */
   #clients = new Map<string, Client>();
@@ -99,6 +104,7 @@ class Provider<Awareness extends YjsAwareness> implements AwarenessProvider<Awar
   ) {
     this.awareness = awareness;
     this.#nameOf = nameOf;
+    this.#synced = new SyncedEvent(awareness.doc as Awareness["doc"] & SyncedDoc);
     this.#presence = new TopicPresence(local, space, `yjs:${path}`);
     const send = (): void => this.#send();
     const close = (): void => void this.close();
@@ -108,6 +114,7 @@ class Provider<Awareness extends YjsAwareness> implements AwarenessProvider<Awar
     this.#stops = [
       () => awareness.off("update", send),
       () => awareness.off("destroy", close),
+      () => this.#synced.clear(),
       this.#presence.subscribe(receive),
       foundationOf(local).watch(space + MEMBERS, () => queueMicrotask(receive)),
     ];
@@ -117,6 +124,14 @@ class Provider<Awareness extends YjsAwareness> implements AwarenessProvider<Awar
 
   get error(): Failure | undefined {
     return this.#sendError ?? this.#presence.error;
+  }
+
+  on(event: "synced", listener: () => void): void {
+    this.#synced.on(event, listener);
+  }
+
+  off(event: "synced", listener: () => void): void {
+    this.#synced.off(event, listener);
   }
 
   close(): Promise<void> {

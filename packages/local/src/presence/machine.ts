@@ -40,7 +40,10 @@ export interface Effects {
   readonly cancels: readonly ("read" | "write")[];
   /** The input `read`, `readFailed` or `readCancelled` must follow. */
   readonly read: Read | undefined;
-  /** The input `written`, `held` or `writeFailed` must follow. */
+  /**
+   * The input `written`, `held` or `writeFailed` must follow. A write that leaves may replace the
+   * one in flight, whose input must then not follow.
+   */
   readonly write: Write | undefined;
   /** When the machine needs a `tick`, by `nowMs`. */
   readonly wakeAtMs: number;

@@ -51,14 +51,21 @@ export class Requests {
     }
   }
 
+  /** Cancels the write in flight, whose result the machine then no longer expects. */
+  async write(write: Write): Promise<Input> {
+    this.cancel(["write"]);
+    const signal = this.#begin("write");
+    const result = await this.#send(write, signal);
+    return this.#inFlight.get("write")?.signal === signal ? result : { type: "tick" };
+  }
+
   /**
    * At level `one`, since the next write soon replaces it. Its session has the removals that this
    * device has made or seen, so a removed member cannot read it.
    */
-  async write({ user, slot, announcement }: Write): Promise<Input> {
+  async #send({ user, slot, announcement }: Write, signal: AbortSignal): Promise<Input> {
     const foundation = this.#foundation;
     const key = `${presencePrefix(this.#space)}${user}/${slot}`;
-    const signal = this.#begin("write");
     const isLeaving = announcement.states.length === 0;
     if (!isLeaving && (await foundation.awaitsRemoval(this.#space))) return { type: "held" };
     const request = {
@@ -71,7 +78,7 @@ export class Requests {
       returnVersions: false,
     } as const;
     try {
-      await foundation.channel.request(request, { owner: { user }, signal });
+      await foundation.channel.request(request, { owner: { user }, signal, isUrgent: isLeaving });
       return { type: "written" };
     } catch (error) {
       const failure = await this.#explain(failureOf(error), signal);

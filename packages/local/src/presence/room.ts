@@ -27,6 +27,9 @@ import type { Online } from "./roster.js";
 /** How long `close` waits for a server to confirm that the tab has left. */
 const LEAVE_MS = 1_000;
 
+/** A page that is still there this long after `beforeunload` has stayed, as after a download. */
+const UNLOAD_MS = 2_000;
+
 const NO_NAME: Failure = {
   code: "VC_NOT_ALLOWED",
   detail: "not-signed-in",
@@ -65,6 +68,7 @@ export class Room {
   #user: string | undefined;
   #isPageHidden = false;
   #hasEnded = false;
+  #cancelReturn: (() => void) | undefined;
   #cancelWake: (() => void) | undefined;
   /** Set while the room has no guests, and waits for the servers to confirm that. */
   #leaving: { readonly done: Promise<void>; readonly finish: () => void } | undefined;
@@ -85,6 +89,8 @@ export class Room {
       foundation.channel.onDial(() => queueMicrotask(() => this.#input({ type: "reconnected" }))),
       foundation.beforeClose(() => this.#closeGuests()),
       listen(foundation.closed, "abort", () => void this.#closeGuests()),
+      listen(globalThis, "beforeunload", () => this.#expectUnload()),
+      () => this.#cancelReturn?.(),
       listen(globalThis, "pagehide", () => this.#hidePage(true)),
       listen(globalThis, "pageshow", () => this.#hidePage(false)),
     ];
@@ -132,7 +138,14 @@ export class Room {
     this.#input({ type: "set", user, states });
   }
 
+  /** Firefox closes a page's WebSockets when a navigation starts, so `pagehide` is too late. */
+  #expectUnload(): void {
+    this.#hidePage(true);
+    this.#cancelReturn = this.#foundation.after(UNLOAD_MS, () => this.#hidePage(false));
+  }
+
   #hidePage(isHidden: boolean): void {
+    this.#cancelReturn?.();
     this.#isPageHidden = isHidden;
     this.#announce();
   }

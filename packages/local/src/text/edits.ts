@@ -1,6 +1,7 @@
 /** Observes the changes of a Yjs document. */
 import * as Y from "yjs";
 import { isTidying, merge } from "./apply.js";
+import { changesOnlyMarkup } from "./reader.js";
 
 export interface Edit {
   readonly update: Uint8Array;
@@ -13,17 +14,25 @@ export interface Edit {
  * Yjs reports an update only after the observers of its transaction, and one of those may close the
  * document. So stopping reports what the open transactions have done so far.
  *
+ * @param isReader whether the user may only read at the moment
  * @returns stops observing
  */
-export function observeEdits(doc: Y.Doc, listener: (edit: Edit) => void): () => void {
+export function observeEdits(
+  doc: Y.Doc,
+  isReader: () => boolean,
+  listener: (edit: Edit) => void,
+): () => void {
   const open = new Set<Y.Transaction>();
   const began = (transaction: Y.Transaction): unknown => open.add(transaction);
   const ended = (transaction: Y.Transaction): unknown => open.delete(transaction);
-  // Yjs' own deletions wait for the next edit, so that a reader sends nothing. They are recognised
-  // before Yjs collects the deleted content.
+  // What Yjs and a reader's editor change by themselves waits for the next edit, so that a reader
+  // sends nothing. It is recognised before Yjs collects the deleted content.
   const tidyings = new WeakSet<Y.Transaction>();
   const tidied: Uint8Array[] = [];
-  const classify = (edit: Y.Transaction): unknown => isTidying(edit) && tidyings.add(edit);
+  const classify = (edit: Y.Transaction): void => {
+    const isOfReader = edit.local && edit.changed.size > 0 && isReader();
+    if (isTidying(edit) || (isOfReader && changesOnlyMarkup(edit))) tidyings.add(edit);
+  };
   const report = (update: Uint8Array, origin: unknown, _: Y.Doc, edit: Y.Transaction): void => {
     ended(edit);
     if (tidyings.has(edit)) return void tidied.push(update);

@@ -3,6 +3,7 @@ import { InvalidKeyError, type ReadResult } from "@vclock/sdk";
 import * as Y from "yjs";
 import type { Local, LocalEvent, RejectedChange } from "../api.js";
 import { type Failure, failureOf, foundationOf, type Outcome } from "../foundation/index.js";
+import { SyncedEvent } from "../synced-event.js";
 import { cancelAfterClose, compactAfterClose } from "./after-close.js";
 import { changeShown } from "./apply.js";
 import { Compactor, UPDATES_MIN } from "./compactor.js";
@@ -10,6 +11,7 @@ import { type Edit, observeEdits } from "./edits.js";
 import { Feed } from "./feed.js";
 import { GapFiller } from "./gap-filler.js";
 import { mergePending } from "./net-update.js";
+import { isReader } from "./reader.js";
 import { Reclaimer } from "./reclaimer.js";
 import { isDependent, retryRejected } from "./retry.js";
 import { Saver } from "./saver.js";
@@ -45,6 +47,12 @@ export interface DocProvider {
   readonly status: DocStatus;
   /** Calls the listener when `status` changes. @returns removes the listener */
   onStatus(listener: (status: DocStatus) => void): () => void;
+  /**
+   * Calls the listener once, when the document has caught up with a server, or soon if it has
+   * already. Editors such as TipTap use this.
+   */
+  on(event: "synced", listener: () => void): void;
+  off(event: "synced", listener: () => void): void;
   /** Resolves when the edits so far are on this device's disk, and rejects if they cannot be. */
   flush(): Promise<void>;
   /** Puts the rejected edits back into the document, and sends them again. */
@@ -81,6 +89,7 @@ class Provider implements DocProvider {
   readonly #filler: GapFiller;
   readonly #compactor: Compactor;
   readonly #reclaimer: Reclaimer;
+  readonly #synced: SyncedEvent;
   readonly #listeners = new Set<(status: DocStatus) => void>();
   readonly #stops: (() => void)[] = [];
   #rejected: readonly RejectedChange[] = [];
@@ -99,6 +108,7 @@ class Provider implements DocProvider {
     this.#local = local;
     this.#prefix = prefix;
     this.#doc = doc;
+    this.#synced = new SyncedEvent(doc);
     this.#updates = new Updates(prefix);
     this.#filler = new GapFiller(local, prefix, doc);
     this.#compactor = new Compactor(foundation, prefix, doc, this.#updates);
@@ -120,11 +130,16 @@ class Provider implements DocProvider {
     this.loaded = this.#feed.loaded;
     const close = (): void => void this.close().catch(failureOf);
     this.#stops.push(
-      observeEdits(doc, (edit) => this.#edited(edit)),
+      observeEdits(
+        doc,
+        () => isReader(foundation, prefix),
+        (edit) => this.#edited(edit),
+      ),
       local.onEvent((event) => this.#heard(event)),
       () => this.#leaveWork(),
       () => this.#feed.stop(),
       () => this.#compactor.stop(),
+      () => this.#synced.clear(),
       () => doc.off("destroy", close),
     );
     doc.on("destroy", close);
@@ -143,6 +158,14 @@ class Provider implements DocProvider {
   onStatus(listener: (status: DocStatus) => void): () => void {
     this.#listeners.add(listener);
     return () => void this.#listeners.delete(listener);
+  }
+
+  on(event: "synced", listener: () => void): void {
+    this.#synced.on(event, listener);
+  }
+
+  off(event: "synced", listener: () => void): void {
+    this.#synced.off(event, listener);
   }
 
   flush(): Promise<void> {
@@ -213,11 +236,22 @@ class Provider implements DocProvider {
     this.#report();
     const { pending } = this.#updates;
     this.#reclaimer.changed(pending);
+    this.#reportSynced();
     this.#catchUp();
     if (!this.#mayCompact) return;
     // A confirmed edit counts as pending until a pull brings it back.
     this.#mayCompact = pending.length > 0;
     void this.#compactor.advance().catch(failureOf);
+  }
+
+  /** Resolves `doc.whenSynced`. A copy can be online before it has a space that is new. */
+  #reportSynced(): void {
+    const { status, prefixes } = this.#local;
+    if (this.#doc.isSynced || !status.online || !this.#feed.isCurrent) return;
+    const isCopied = [...prefixes].some(
+      ([each, state]) => state === "current" && this.#prefix.startsWith(each),
+    );
+    if (isCopied) this.#doc.emit("sync", [true, this.#doc]);
   }
 
   /** Waits for a current copy. A snapshot of an old one could bring back a deleted document. */
@@ -247,6 +281,7 @@ class Provider implements DocProvider {
   #heard(event: LocalEvent): void {
     if (event.type === "status") {
       this.#reclaimer.statusChanged();
+      this.#reportSynced();
       this.#catchUp();
     }
     if (event.type === "reset") {

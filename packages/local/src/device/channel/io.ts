@@ -32,6 +32,11 @@ export interface RequestTerms {
    * the next long write has the same name, the channel continues with the pieces of the first.
    */
   readonly resumeAs?: string | undefined;
+  /**
+   * For the last, short write of a page that is closing. It waits neither for the rate limit, nor
+   * for the reply to an earlier write of its key, which it only follows on the same connection.
+   */
+  readonly isUrgent?: boolean | undefined;
 }
 
 export interface Submitted extends RequestTerms {

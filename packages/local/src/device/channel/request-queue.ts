@@ -141,7 +141,8 @@ export class RequestQueue {
     return !isLong || this.#transmitter.hasSentLastPiece;
   }
 
-  #maySend({ request, bytes }: Waiting): boolean {
+  #maySend({ request, bytes, isUrgent }: Waiting): boolean {
+    if (isUrgent) return true;
     if (this.#inFlight.size >= IN_FLIGHT_MAX || !this.#transmitter.hasRoomFor(bytes)) return false;
     // A write must not overtake a cancelled one of its key.
     const key = writtenKey(request);
