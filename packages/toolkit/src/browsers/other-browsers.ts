@@ -78,6 +78,8 @@ const startWebKit: Command = async ({ proxyPort }, url) => [
   miniBrowser ?? "",
   `--proxy=http://${LOOPBACK}:${proxyPort}`,
   `--ignore-host=${LOOPBACK}`,
+  // Tests make their own certificates, and the browser reaches nothing but loopback.
+  "--ignore-tls-errors",
   "--javascript-can-open-windows-automatically=true",
   url,
 ];
