@@ -249,6 +249,21 @@ describe.skipIf(missing.length > 0)(`load balancers${skipped}`, () => {
         events.push(type);
       expect(events).toEqual([]);
       expect((await client.update("k", "v")).type).toBe("written");
+
+      // The SDK spells the path like this in Firefox.
+      const headers = {
+        connection: "upgrade",
+        upgrade: "websocket",
+        "sec-websocket-key": KEY,
+        "sec-websocket-version": "13",
+      };
+      const asking = get(`http://127.0.0.1:${proxy.port}/v1/s%6Fcket`, { headers });
+      const [response, socket] = await Promise.race([
+        once(asking, "upgrade"),
+        once(asking, "response"),
+      ]);
+      socket?.destroy();
+      expect(response.statusCode).toBe(101);
     },
     60_000,
   );
