@@ -188,3 +188,13 @@ it("warns of the bans and the data of a renamed issuer", async () => {
   }
   expect((await cluster.serving[0]?.stop())?.stderr).toContain("Users of issuer app have stored");
 }, 120_000);
+
+it("a reader exports a space and its files as the manual says", async () => {
+  const { team, cluster } = await start();
+  const files = `${ALONE.slice(0, -1)}+files/`;
+  await team.set("ann", { [`${ALONE}members/app:cy`]: "reader" });
+  cluster.env["VC_TOKEN"] = team.token("cy");
+  expect((await cluster.vc("export", ALONE)).stdout).toContain(`${ALONE}doc`);
+  expect((await cluster.vc("export", files)).code).toBe(0);
+  expect((await cluster.vc("records")).stderr).toContain("You may list only some of the keys");
+}, 120_000);

@@ -283,6 +283,11 @@ describe("vc import --records --existing replace", () => {
     expect(await all("blank/")).toEqual([{ id: "1", title: "b" }]);
   });
 
+  it("comes with a warning where a note suggests it", async () => {
+    const { stderr } = await cluster.vc("import", file("id,n\na,1\n"), "--records", "warned/");
+    expect(stderr).toMatch(/To convert them: .* --existing replace\n.*also overwrites/);
+  });
+
   it("brings a deleted record back with its fields that have no column", async () => {
     await app("back/").insert({ id: "1", title: "a", votes: 1, note: "x" });
     await app("back/").delete("1");
@@ -343,4 +348,26 @@ describe("vc export --records", () => {
     expect(stderr).toMatch(/latest values of 1 record in conflict[^]*lacks 1 record/);
     expect(await cluster.vc("export", "", "--records")).toMatchObject({ code: 2, stdout: "" });
   });
+});
+
+it("a user with access to a part is told so, and gets only commands that work", async () => {
+  const part = ["cust/a/"];
+  const secured = await ProtectedCluster.start({
+    ann: { read: [""], write: [""], list: [""], watch: [""] },
+    bob: { read: part, list: part },
+  });
+  onTestFinished(() => secured.stop());
+  const vc = (user: string, ...args: string[]) =>
+    runCommand([...args, ...secured.flags.slice(0, -4)], { VC_TOKEN: secured.token(user) });
+  const note = "You may list only some of the keys";
+  expect((await vc("bob", "records")).stderr).toContain(note);
+  expect((await vc("bob", "export", "cust/", "--records")).stderr).toContain(note);
+
+  await vc("ann", "import", file("id,a\n1,x\n"), "--records", "cust/a/");
+  expect((await vc("ann", "records")).stderr).toBe("");
+  expect((await vc("bob", "records", "cust/a/")).stderr).toBe("");
+  expect((await vc("ann", "export", "cust/", "--records")).stderr).toContain("vc export cust/ ");
+  const { stderr } = await vc("bob", "export", "cust/", "--records");
+  expect(stderr).toContain("vc records cust/");
+  expect(stderr).not.toContain("vc export cust/ ");
 });

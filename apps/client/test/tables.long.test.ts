@@ -49,9 +49,11 @@ const isMissing = programVersion("soffice") === undefined;
 const skipped = isMissing && process.platform === "linux" ? ", SKIPPED: no LibreOffice" : "";
 
 describe.skipIf(isMissing)(`an export that LibreOffice has saved${skipped}`, () => {
-  /** With commas, quotes, UTF-8 and US English. The last option finds dates and percentages. */
-  const filter = (findsDates: boolean): string =>
-    `--infilter=CSV:44,34,76,1,,1033,false,${findsDates}`;
+  /** With commas, quotes, UTF-8 and a language. The last option finds dates and percentages. */
+  const filter = (findsDates: boolean, language: number): string =>
+    `--infilter=CSV:44,34,76,1,,${language},false,${findsDates}`;
+  const ENGLISH = 1033;
+  const GERMAN = 1031;
   const FIELDS = {
     zip: "01234",
     account: "12345678901234567890",
@@ -62,12 +64,18 @@ describe.skipIf(isMissing)(`an export that LibreOffice has saved${skipped}`, () 
     word: "true",
     phone: "+49301234",
     town: "Köln",
+    month: "Jan 2031",
+    hour: "10 AM",
+    debit: "12.5-",
+    lines: "a\tb\r\nc",
+    kg: 1.234,
+    grams: 0.123,
     sum: 0.1 + 0.2,
     small: 1.23456789012e-7,
     at: new Date(5),
   };
 
-  async function resaved(prefix: string, findsDates: boolean): Promise<string> {
+  async function resaved(prefix: string, findsDates: boolean, language = ENGLISH): Promise<string> {
     const { stdout } = await cluster.vc("export", prefix, "--records", "--csv");
     const profile = `-env:UserInstallation=${pathToFileURL(join(dir, "profile")).href}`;
     const conversion = [
@@ -76,15 +84,19 @@ describe.skipIf(isMissing)(`an export that LibreOffice has saved${skipped}`, () 
       "--outdir",
       dir,
     ];
-    const args = [profile, "--headless", filter(findsDates), ...conversion, file(stdout)];
+    const args = [profile, "--headless", filter(findsDates, language), ...conversion, file(stdout)];
     await promisify(execFile)("soffice", args);
     return readFileSync(join(dir, "table.csv"), "utf8");
   }
 
-  it.each([false, true])("changes only the edited cell (finds dates: %s)", async (findsDates) => {
-    const prefix = `cells-${findsDates}/`;
+  it.each([
+    [false, ENGLISH],
+    [true, ENGLISH],
+    [false, GERMAN],
+  ])("changes only the edited cell (finds dates: %s, in %d)", async (findsDates, language) => {
+    const prefix = `cells-${findsDates}-${language}/`;
     await openCollection(client, prefix).insert({ id: "a", title: "old", ...FIELDS });
-    const saved = await resaved(prefix, findsDates);
+    const saved = await resaved(prefix, findsDates, language);
     expect(saved).not.toContain("01234\n");
     const { stderr } = await replace(prefix, saved.replace("old", "new"));
     expect(await all(prefix)).toEqual([{ id: "a", title: "new", ...FIELDS }]);

@@ -7,8 +7,8 @@ import { type RequestScope, VcCommand } from "../base/command.js";
 import { ExitCode, RequestFailedError } from "../cli/errors.js";
 import { clientFlags, optionalArg } from "../base/flags.js";
 import { commandLine } from "../cli/suggestions.js";
-import { isDenied } from "../keys/context-of-all.js";
-import { type Listed, listSpaces, mayListAll } from "../spaces/list.js";
+import { isDenied, mayListAll } from "../base/permissions.js";
+import { type Listed, listSpaces } from "../spaces/list.js";
 import { readSpace, spaceReport } from "../spaces/show.js";
 
 const PERMISSIONS = "You need the permissions list and read for the keys of spaces.";

@@ -1,5 +1,5 @@
 /** `vc export --records`: a collection as a table. */
-import { outline } from "@vclock/protocol/internal";
+import { outline, recordsPrefix } from "@vclock/protocol/internal";
 import type { Data } from "@vclock/sdk";
 import { count, escapeInLine } from "@vclock/toolkit/text";
 
@@ -7,8 +7,9 @@ import type { RequestScope } from "../base/command.js";
 import { interrupted, UsageError } from "../cli/errors.js";
 import { advice, vc } from "../cli/hint.js";
 import { commandLine } from "../cli/suggestions.js";
+import { contextOfAll } from "../keys/context-of-all.js";
 import { listRecords, openCollection } from "../records/open.js";
-import { completePrefix, hasRecords } from "../records/prefix.js";
+import { completePrefix, hasRecords, notePartialListing } from "../records/prefix.js";
 import { faultOf, fieldsOf } from "../records/record.js";
 import { fromFileValue } from "../values/json-value.js";
 import { CsvTable, exactJson } from "./csv-table.js";
@@ -43,22 +44,24 @@ export async function exportRecords(
       if (signal.aborted) throw interrupted();
       if (ui.outputClosed) return;
     }
-    report(scope, prefix, found);
+    await notePartialListing(scope, recordsPrefix(prefix));
+    await report(scope, prefix, found);
   } finally {
     spool.close();
   }
 }
 
 async function collect(
-  { client, signal, progress }: RequestScope,
+  scope: RequestScope,
   prefix: string,
   spool: Spool,
   csv: CsvTable | undefined,
 ): Promise<Found> {
+  const { client, signal, progress } = scope;
   const found = { records: 0, conflicts: 0, invalid: 0, isAscii: true };
   if (!(await hasRecords(client, prefix, signal))) {
     for await (const { type } of outline(client, prefix, signal))
-      if (type !== "key") throw notOneCollection(prefix);
+      if (type !== "key") throw notOneCollection(prefix, await mayExportKeys(scope, prefix));
     return found;
   }
   for await (const record of listRecords(openCollection(client, prefix))) {
@@ -79,10 +82,18 @@ async function collect(
   return found;
 }
 
-function notOneCollection(prefix: string): UsageError {
+/** Whether `vc export PREFIX` is worth suggesting. It needs more permissions than a table. */
+function mayExportKeys({ client, signal }: RequestScope, prefix: string): Promise<boolean> {
+  return contextOfAll(client, prefix, "watch", signal).then(
+    () => true,
+    () => false,
+  );
+}
+
+function notOneCollection(prefix: string, mayExport: boolean): UsageError {
   return new UsageError(`${escapeInLine(JSON.stringify(prefix))} has no records of its own.`, [
     advice`To list the collections in it:  ${vc("records", prefix)}`,
-    advice`To export all of its keys:  ${vc("export", prefix)}`,
+    mayExport ? advice`To export all of its keys:  ${vc("export", prefix)}` : undefined,
   ]);
 }
 
@@ -108,7 +119,8 @@ function* groupsOf(spool: Spool): Generator<readonly string[], void> {
 }
 
 /** Says what the table lacks, even with `--json`. */
-function report({ ui }: RequestScope, prefix: string, found: Found): void {
+async function report(scope: RequestScope, prefix: string, found: Found): Promise<void> {
+  const { ui } = scope;
   const { err, call } = ui.view;
   const { records, conflicts, invalid } = found;
   if (records === 0) ui.note(`There are no records in ${escapeInLine(prefix)}`);
@@ -119,6 +131,6 @@ function report({ ui }: RequestScope, prefix: string, found: Found): void {
     ui.note(`To list the conflicts:  ${err.bold(list)}`);
   }
   if (invalid > 0) ui.note(`The table lacks ${count(invalid, "record")} that apps cannot read.`);
-  if (conflicts + invalid > 0)
+  if (conflicts + invalid > 0 && (await mayExportKeys(scope, prefix)))
     ui.note(`To export all values:  ${err.bold(commandLine(call, "export", [prefix]))}`);
 }

@@ -2,10 +2,7 @@ import type { CausalContext } from "@vclock/clock";
 import type { Client, VclockError } from "@vclock/sdk";
 
 import { ExitCode, RequestFailedError } from "../cli/errors.js";
-import { isSdkError } from "../base/failure.js";
-
-/** A key that only a user with access to all keys can read. */
-export const ONLY_WITH_ALL = "\0";
+import { isDenied, ONLY_WITH_ALL } from "../base/permissions.js";
 
 /**
  * A context that covers every update that was acknowledged before this call. It comes with a read,
@@ -39,10 +36,6 @@ export async function contextOfAll(
     if (isDenied(error)) throw onlySome(need, error);
   }
   return context;
-}
-
-export function isDenied(error: unknown): error is VclockError {
-  return isSdkError(error) && error.detail === "no-permission";
 }
 
 function onlySome(need: string, cause: VclockError): RequestFailedError {

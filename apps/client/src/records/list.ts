@@ -1,5 +1,5 @@
 /** `vc records`: prints a collection as a stream, or else the collections under a prefix. */
-import { headKey, outline } from "@vclock/protocol/internal";
+import { headKey, outline, recordsPrefix } from "@vclock/protocol/internal";
 import { count, escapeInLine, list } from "@vclock/toolkit/text";
 
 import type { RequestScope } from "../base/command.js";
@@ -7,7 +7,7 @@ import { interrupted, UsageError } from "../cli/errors.js";
 import { advice, vc } from "../cli/hint.js";
 import { commandLine } from "../cli/suggestions.js";
 import { type AnyRecord, listRecords, openCollection } from "./open.js";
-import { completePrefix, hasRecords } from "./prefix.js";
+import { completePrefix, hasRecords, notePartialListing } from "./prefix.js";
 import { jsonPrinter, TablePrinter } from "./printers.js";
 import { conflictsOf, faultOf, fieldsOf } from "./record.js";
 import { searchFor } from "./text.js";
@@ -67,6 +67,7 @@ async function printRecords(
   }
   await flush();
   if (ui.outputClosed) return;
+  await notePartialListing(scope, recordsPrefix(prefix));
   if (printed.records > 0 && unknown.size > 0)
     ui.note(`These records have no field ${escapeInLine(list([...unknown], "", "or"))}.`);
   ui.rest({
@@ -116,10 +117,11 @@ function markNotes({ ui }: RequestScope, prefix: string, printed: Printed): stri
 }
 
 async function printCollections(
-  { client, signal, ui, quiet }: RequestScope,
+  scope: RequestScope,
   prefix: string,
   { limit, ...filters }: Selection,
 ): Promise<void> {
+  const { client, signal, ui, quiet } = scope;
   const { err, call } = ui.view;
   const [filter] = Object.entries(filters).find(([, value]) => Boolean(value)) ?? [];
   let first: string | undefined;
@@ -141,6 +143,7 @@ async function printCollections(
     if (ui.outputClosed || printed === limit) break;
   }
   quiet();
+  await notePartialListing(scope, prefix);
   if (first !== undefined) {
     ui.rest({ remarks: [`To look into one:  ${err.bold(commandLine(call, "records", [first]))}`] });
     return;

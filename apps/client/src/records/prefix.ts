@@ -2,7 +2,9 @@
 import { outline, recordsPrefix } from "@vclock/protocol/internal";
 import type { Access } from "@vclock/sdk";
 
+import type { RequestScope } from "../base/command.js";
 import { isSdkError } from "../base/failure.js";
+import { mayListAll } from "../base/permissions.js";
 
 /** How many other keys and collections may sort before the first record. */
 const OTHERS_MAX = 200;
@@ -36,4 +38,10 @@ export async function hasRecords(
     if (!isSdkError(error) || error.code !== "VC_NOT_ALLOWED") throw error;
   }
   return false;
+}
+
+/** A listing silently leaves out what the user may not list. So say it, even with --json. */
+export async function notePartialListing(scope: RequestScope, prefix: string): Promise<void> {
+  if (await mayListAll(scope, prefix)) return;
+  scope.ui.note("You may list only some of the keys, so there can be more records.");
 }

@@ -5,7 +5,7 @@ import { type Cell, columns, count } from "@vclock/toolkit/text";
 
 import type { RequestScope } from "../base/command.js";
 import type { Ui } from "../cli/ui.js";
-import { isDenied, ONLY_WITH_ALL } from "../keys/context-of-all.js";
+import { isDenied } from "../base/permissions.js";
 import { Members, type Space } from "./members.js";
 
 /** So many spaces are read at a time, and printed together. */
@@ -47,17 +47,6 @@ export async function listSpaces(
     if (ui.outputClosed) break;
   }
   return listed;
-}
-
-/** Whether the user may list every key with a prefix. */
-export async function mayListAll(scope: RequestScope, prefix: string): Promise<boolean> {
-  try {
-    await scope.client.keys(prefix + ONLY_WITH_ALL, { signal: scope.signal }).next();
-    return true;
-  } catch (error) {
-    if (isDenied(error)) return false;
-    throw error;
-  }
 }
 
 type Found = Space & Pick<SpaceKey, "stem">;

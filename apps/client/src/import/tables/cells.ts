@@ -18,7 +18,7 @@ export interface Conventions {
 }
 
 /** What databases, notebooks and spreadsheets write for no value. In a text, it may be meant. */
-const MISSING: ReadonlySet<string> = new Set(
+export const MISSING: ReadonlySet<string> = new Set(
   String.raw`NA N/A n/a #N/A <NA> NaT None NULL \N`.split(" "),
 );
 

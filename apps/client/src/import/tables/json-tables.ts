@@ -9,6 +9,7 @@ import type { Notes } from "../formats/notes.js";
 import { type Fields, invalidLine, isObject } from "../formats/record.js";
 import { type Member, membersOf } from "./json-members.js";
 import { fromMongo, isFromMongo } from "./mongo.js";
+import { lostDigitsNote, numberLosingDigits } from "./numbers.js";
 import type { TableOptions } from "./options.js";
 import type { TableFile } from "./table-file.js";
 import {
@@ -77,6 +78,8 @@ interface Reading {
   readonly file: TableFile;
   readonly notes: Notes;
   columnCount: number;
+  /** The first number with more digits than can be stored. */
+  tooPrecise?: string | undefined;
 }
 
 function tableOf(reading: Reading, { bytes, line }: Pick<Member, "bytes" | "line">): Table {
@@ -98,9 +101,11 @@ function tableOf(reading: Reading, { bytes, line }: Pick<Member, "bytes" | "line
       const row = checks.row(document.line, () => contentOf(document, reading.notes));
       if (row === undefined) continue;
       addColumns(row);
+      reading.tooPrecise ??= numberLosingDigits(document.text);
       rowCount += 1;
       yield row;
     }
+    if (reading.tooPrecise !== undefined) reading.notes.add(lostDigitsNote(reading.tooPrecise));
     if (rowCount === 1 && last?.isInList === false && isObject(last.content))
       checkIsRecord(last.content, last.line);
   }

@@ -1,4 +1,6 @@
 /** Numbers as spreadsheets of all countries write them: `1,234.5`, `1.234,5` and `1 234,5`. */
+import { replaceNumbers } from "@vclock/protocol/internal";
+
 import { UsageError } from "../../cli/errors.js";
 import { quoted } from "./table.js";
 
@@ -10,6 +12,8 @@ const FORMS: Readonly<Record<DecimalMark, RegExp>> = {
   ",": /^([+-]?)([1-9]\d{0,2}(?:[.\s'’]\d{3})+|\d*)(?:,(\d+))?(e[+-]?\d+)?$/i,
 };
 const CHARACTERS_MAX = 400;
+/** JavaScript keeps every number with this many digits. */
+const EXACT_DIGITS_MAX = 15;
 /** How Excel saves a number of 12 to 16 digits, such as a time in milliseconds, by default. */
 const SHORTENED = /^-?\d(?:[.,]\d{1,5})?E\+1[1-5]$/;
 /** `$`, `€` or `R$`, at the start or at the end, with a sign before it or none. */
@@ -72,14 +76,52 @@ export function parseNumber(text: string, mark: DecimalMark | undefined): number
       "To name the decimal mark, use the type number-point or number-comma.",
     );
   }
-  const isInteger = /^[+-]?\d+$/.test(plain);
-  if (!Number.isFinite(number) || (isInteger && BigInt(plain) !== BigInt(number))) {
+  if (!Number.isFinite(number) || losesUnits(plain)) {
     throw new UsageError(
       `the number ${quoted(text)} would be rounded`,
       "To keep all digits, use the type string.",
     );
   }
   return number;
+}
+
+/** Whether a number is so large that rounding changes more than its decimals. */
+function losesUnits(plain: string): boolean {
+  const whole = /^([+-]?\d+)(?:\.\d+)?$/.exec(plain)?.[1];
+  const number = Number(plain);
+  if (whole === undefined || Math.abs(number) <= Number.MAX_SAFE_INTEGER) return false;
+  return BigInt(whole) !== BigInt(number);
+}
+
+/** Whether a text is a number with more digits than JavaScript keeps. */
+export function losesDigits(text: string): boolean {
+  if (text.length <= EXACT_DIGITS_MAX) return false;
+  const plain = normalised(text, ".") ?? normalised(text, ",") ?? "";
+  const digits = significantDigits(plain);
+  if (digits.length <= EXACT_DIGITS_MAX) return false;
+  // Some programs print 0.1 with all the digits that it has in binary: 0.10000000000000001.
+  const forms = [String(Number(plain)), Number(plain).toPrecision(Math.min(digits.length, 100))];
+  return !forms.map(significantDigits).includes(digits);
+}
+
+/** The first such number of a JSON text. */
+export function numberLosingDigits(json: string): string | undefined {
+  if (!/[\d.]{17}/.test(json)) return undefined;
+  let found: string | undefined;
+  replaceNumbers(json, (number) => {
+    if (losesDigits(number)) found ??= number;
+    return number;
+  });
+  return found;
+}
+
+export function lostDigitsNote(number: string): string {
+  return `The file has ${quoted(number)}, which was rounded. To keep all digits of such numbers, import them as strings.`;
+}
+
+export function significantDigits(number: string): string {
+  const digits = (number.split(/e/i)[0] ?? "").replaceAll(/\D/g, "");
+  return /[1-9](?:\d*[1-9])?/.exec(digits)?.[0] ?? "";
 }
 
 /** @throws UsageError if the number has probably lost digits */

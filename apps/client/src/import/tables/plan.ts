@@ -14,9 +14,10 @@ import type { ColumnType } from "../../records/column-types.js";
 import { Notes } from "../formats/notes.js";
 import { invalidLine } from "../formats/record.js";
 import { type Converter, converterOf } from "./cells.js";
-import { csvTable } from "./csv-table.js";
+import { csvTable } from "./csv/csv-table.js";
 import { idColumnOf, idMaker, idOf, SeenIds } from "./ids.js";
 import { jsonTables } from "./json-tables.js";
+import { lostDigitsNote } from "./numbers.js";
 import { checkFormat, type TableOptions } from "./options.js";
 import { checkIdNotRounded } from "./resaved.js";
 import { type Survey, surveyOf } from "./survey.js";
@@ -95,6 +96,10 @@ export async function planImport(
       checks,
     );
     collections.push(collection);
+    for (const name of collection.columns) {
+      const { tooPrecise } = survey.column(name);
+      if (tooPrecise !== undefined) notes.add(lostDigitsNote(tooPrecise));
+    }
     for (const name of collection.textColumns) {
       if (!collection.columns.has(name)) continue;
       const { likelyType, doubtful, rounded } = survey.column(name);

@@ -20,12 +20,17 @@ export function tableReport(
   const { err, call } = view;
   const again = (options: TableOptions, ...more: string[]): string =>
     err.bold(commandLine(call, "import", [file], [...flagsOf(options), ...more]));
+  let suggestsReplace = false;
+  const replacing = (options: TableOptions): string => {
+    suggestsReplace = true;
+    return again(options, "--existing", "replace");
+  };
   const notes = [...plan.notes];
   const typed = { ...table, types: new Map([...table.types, ...plan.likelyTypes]) };
   if (plan.likelyTypes.size > 0) {
     notes.push(
       `These columns are strings, but seem to have other types: ${list([...plan.likelyTypes.keys()].map(quoted))}.`,
-      `To convert them:  ${again(typed, "--existing", "replace")}`,
+      `To convert them:  ${replacing(typed)}`,
     );
   }
   if (plan.likelyNulls.size > 0) {
@@ -33,7 +38,7 @@ export function tableReport(
     const withNulls = { ...typed, null: [...(table.null ?? []), ...plan.likelyNulls] };
     notes.push(
       `Cells with ${list([...plan.likelyNulls].map(quoted))} were imported as strings.`,
-      `If they stand for no value:  ${again(withNulls, "--existing", "replace")}`,
+      `If they stand for no value:  ${replacing(withNulls)}`,
     );
   }
   if (resaved.first !== undefined) {
@@ -42,15 +47,17 @@ export function tableReport(
       `A spreadsheet seems to have changed ${count(resaved.count, "cell")}, so the stored values stay. Line ${line} has ${quoted(cell)} for ${quoted(stored)} in column ${quoted(column)}.`,
     );
     // After --resaved, that command would add a record for each changed id.
-    const asTheyAre = again({ ...table, resaved: false }, "--existing", "replace");
-    if (table.resaved === undefined) notes.push(`To write the cells as they are:  ${asTheyAre}`);
+    if (table.resaved === undefined)
+      notes.push(`To write the cells as they are:  ${replacing({ ...table, resaved: false })}`);
   }
   if (kept > 0) {
     notes.push(
       `${count(kept, "record")} ${kept === 1 ? "is deleted or has" : "are deleted or have"} other values than the file, and ${kept === 1 ? "was" : "were"} not changed.`,
-      `To replace them:  ${again(table, "--existing", "replace")}`,
+      `To replace them:  ${replacing(table)}`,
     );
   }
+  if (suggestsReplace)
+    notes.push("--existing replace also overwrites later edits of these records, by any user.");
   if (plan.newIds > 0 && written > 0) {
     notes.push(
       `${count(plan.newIds, "row")} had no id. If you change the file and import it again, such rows become new records.`,

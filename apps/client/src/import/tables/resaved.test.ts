@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 
-import { isResavedAs } from "./resaved.js";
+import { isResavedAs, ResavedCells } from "./resaved.js";
 
 it.each([
   ["01234", "1234"],
@@ -20,6 +20,18 @@ it.each([
   ["1/2", "01/02/26"],
   ["MARCH1", "1-Mar"],
   ["21:05", "09:05:00 PM"],
+  ["0.123", "123"],
+  ["12.5-", "-12.5"],
+  ["$5-", "-$5.00"],
+  ["5.", "5"],
+  ["Jan 2031", "01/01/31"],
+  ["Mai 2031", "01.05.31"],
+  ["Mon Jan 6, 2031", "01/06/31"],
+  ["10 AM", "10:00:00 AM"],
+  ["10:5", "10:05:00 AM"],
+  ["2031-01-02 10:00:00.5", "2031-01-02 10:00:00.500"],
+  ["a\tb\r\nc", "ab\nc"],
+  [`${"a".repeat(200)}\r\nb`, `${"a".repeat(200)}\nb`],
 ])("a spreadsheet saves %j as %j", (stored, cell) => {
   expect(isResavedAs(stored, cell)).toBe(true);
 });
@@ -44,6 +56,24 @@ it.each([
   ["1.2.3", "1.02.3"],
   ["1-2", "1-2-3"],
   ["9:05", "9:05 PM"],
+  ["12.5-", "12.5"],
+  ["Jan 2031", "01/02/31"],
+  ["2031-01", "2031-01-01"],
+  ["10 AM", "10:00:00 PM"],
+  ["10:00:00.5", "10:00:00.6"],
+  ["a\nb", "ab"],
+  ["ab", "a\tb"],
 ])("only a user changes %j to %j", (stored, cell) => {
   expect(isResavedAs(stored, cell)).toBe(false);
+});
+
+it.each([
+  [1.234, "1234", 1_234, 1.234],
+  [-0.123, "-123", -123, -0.123],
+  [1.234, "1.234", 1_234, 1.234],
+  [1.5, "15", 15, 15],
+  [1.234, "1235", 1_235, 1_235],
+])("the number %d with the cell %j, read as %d, becomes %d", (stored, cell, read, result) => {
+  const row = { line: 2, cells: new Map([["kg", cell]]), fields: new Map([["kg", read]]) };
+  expect(new ResavedCells().restore(row, new Map([["kg", stored]])).fields.get("kg")).toBe(result);
 });

@@ -5,7 +5,8 @@
  * Only the stored value shows this, so each cell is compared with it.
  */
 import { UsageError } from "../../cli/errors.js";
-import { currencyOf, MARKS, normalised } from "./numbers.js";
+import { currencyOf, MARKS, normalised, significantDigits } from "./numbers.js";
+import { isSameTime } from "./resaved-times.js";
 import { quoted, type TableRow } from "./table.js";
 
 /** A long number as Excel and LibreOffice save it: `1.23457E+19`, `1.23456789012346E+019`. */
@@ -15,10 +16,8 @@ const DIGITS_MAX = 15;
 /** Excel saves a fraction as it shows it, with at least this many decimals or digits. */
 const SHOWN_DIGITS_MIN = 9;
 const CHARACTERS_MAX = 100;
-const MONTHS = "jan feb mar apr may jun jul aug sep oct nov dec".split(" ");
-const MONTH = /(jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)[a-z]{0,6}/;
-const DAY = /^\d{1,4}(?:[-/. ]{1,2}\d{1,4}){1,2}$/;
-const TIME = /(?:^|[ t])(\d\d?):(\d\d)(?::(\d\d))?(?: ?([ap])m)?$/;
+/** A German spreadsheet takes this point for one between thousands, and saves 1.234 as 1234. */
+const THREE_DECIMALS = /^-?\d+\.\d{3}$/;
 
 export const AS_THEY_ARE = "If the cells are right as they are, add:  --no-resaved";
 
@@ -38,10 +37,24 @@ export function checkIdNotRounded(id: string): void {
 
 /** Whether a spreadsheet that has opened the first text can save it as the second. */
 export function isResavedAs(stored: string, cell: string): boolean {
-  if (stored === cell || stored.length > CHARACTERS_MAX || cell.length > CHARACTERS_MAX)
-    return false;
+  if (stored === cell) return false;
+  if (isSameText(stored, cell)) return true;
+  if (stored.length > CHARACTERS_MAX || cell.length > CHARACTERS_MAX) return false;
   if (/^(?:TRUE|FALSE)$/.test(cell)) return stored.toUpperCase() === cell;
-  return isSameNumber(stored, cell) || isSameTime(stored, cell);
+  if (asThousands(stored)?.toString() === cell) return true;
+  // A spreadsheet also reads `12.5-` and `5.` as numbers.
+  const number = stored.replace(/^([^+-]+)([+-])$/, "$2$1").replace(/(?<=\d)\.$/, "");
+  return isSameNumber(number, cell) || isSameTime(stored, cell);
+}
+
+/** A spreadsheet saves each line break as a line feed, and may drop tabs. */
+function isSameText(stored: string, cell: string): boolean {
+  const text = stored.replaceAll(/\r\n?/g, "\n");
+  return cell === text || cell === text.replaceAll("\t", "");
+}
+
+function asThousands(stored: string): number | undefined {
+  return THREE_DECIMALS.test(stored) ? Number(stored.replace(".", "")) : undefined;
 }
 
 /** @param wanted the cell, with the type of its column */
@@ -49,6 +62,7 @@ function isResavedValue(value: unknown, cell: string, wanted: unknown): boolean 
   if (typeof value === "string" || typeof value === "boolean")
     return isResavedAs(String(value), cell);
   if (typeof value !== "number") return false;
+  if (asThousands(String(value)) === wanted) return true;
   const saved = MARKS.map((mark) => normalised(cell, mark)).find((each) => Number(each) === wanted);
   return saved !== undefined && isRoundedTo(String(value), saved);
 }
@@ -87,57 +101,6 @@ function isNear(exact: string, difference: number): boolean {
   const isLong = significantDigits(exact).length > DIGITS_MAX;
   return isLong && difference < Math.abs(Number(exact)) * 10 ** (1 - DIGITS_MAX);
 }
-
-function significantDigits(number: string): string {
-  const digits = (number.split(/e/i)[0] ?? "").replaceAll(/\D/g, "");
-  return /[1-9](?:\d*[1-9])?/.exec(digits)?.[0] ?? "";
-}
-
-/** A day or a time in the spreadsheet's own format: `2031-01-02` as `1/2/31`, `1-2` as `2-Jan`. */
-function isSameTime(stored: string, cell: string): boolean {
-  const before = timeOf(stored);
-  const after = timeOf(cell);
-  if (before === undefined || after === undefined || before.minute !== after.minute) return false;
-  const isReformatted = shapeOf(stored) !== shapeOf(cell);
-  if (before.second !== after.second && !(isReformatted && after.second === 0)) return false;
-  // A spreadsheet ends a date with two digits or a month. 1.02.3 is rather a version.
-  if (after.day.length === 3 && /[-/.]\d$/.test(cell)) return false;
-  // A day without a year gets the current one.
-  if (before.day.length === 2 && after.day.length === 3)
-    return !cell.startsWith(stored) && sorted(before.day) === sorted(after.day.slice(0, 2));
-  const hasCentury = after.day.some((number) => number >= 1_000);
-  const day = before.day.map((number) => (hasCentury || number < 1_000 ? number : number % 100));
-  if (isReformatted) return sorted(day) === sorted(after.day);
-  return day.join() === after.day.join() && day.length !== 2;
-}
-
-interface Time {
-  /** The numbers of the day in the order of the text. */
-  readonly day: readonly number[];
-  /** Since midnight. */
-  readonly minute: number;
-  readonly second: number;
-}
-
-function timeOf(text: string): Time | undefined {
-  const lower = text.trim().toLowerCase();
-  const [time, hours = 0, minutes = 0, seconds = 0, half] = TIME.exec(lower) ?? [];
-  const day = lower
-    .replace(TIME, "")
-    .replace(MONTH, (_, name: string) => ` ${MONTHS.indexOf(name) + 1} `)
-    .trim();
-  // A number such as 1.10 is no day.
-  if (day === "" ? time === undefined : !DAY.test(day) || /^\d+\.\d+$/.test(day)) return undefined;
-  const hour = half === undefined ? Number(hours) : (Number(hours) % 12) + (half === "p" ? 12 : 0);
-  return {
-    day: (day.match(/\d+/g) ?? []).map(Number),
-    minute: 60 * hour + Number(minutes),
-    second: Number(seconds),
-  };
-}
-
-const shapeOf = (text: string): string => text.replaceAll(/\d+/g, "9");
-const sorted = (numbers: readonly number[]): string => numbers.toSorted((a, b) => a - b).join();
 
 interface TypedRow extends TableRow {
   /** The cells, with the types of their columns. */

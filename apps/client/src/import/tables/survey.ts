@@ -3,7 +3,13 @@ import { type ColumnType, likelyType, parsedJson } from "../../records/column-ty
 import { type DateOrder, orderOfDate, parseDate } from "../../values/dates.js";
 import type { Conventions } from "./cells.js";
 import { jsonOfPostgres, jsonOfPython } from "./literals.js";
-import { type DecimalMark, decimalMarkOf, isNumber } from "./numbers.js";
+import {
+  type DecimalMark,
+  decimalMarkOf,
+  isNumber,
+  losesDigits,
+  numberLosingDigits,
+} from "./numbers.js";
 import { isRounded } from "./resaved.js";
 import { meantCells, type RowChecks, type Table } from "./table.js";
 
@@ -63,6 +69,8 @@ export class ColumnSurvey implements Conventions {
   readonly doubtful = new Set<string>();
   /** Without a type: its first cell that looks like a long number that has lost digits. */
   rounded: string | undefined;
+  /** With a type: its first number with more digits than can be stored. */
+  tooPrecise: string | undefined;
   readonly #type: ColumnType | undefined;
   /** With commas as separators, `1.234` has a decimal point unless the column has a comma. */
   #prefersPoint: boolean;
@@ -94,6 +102,8 @@ export class ColumnSurvey implements Conventions {
       this.#prefersPoint &&= !text.includes(",");
       this.#mark ??= decimalMarkOf(text.replace("%", ""));
     }
+    if (this.#type === "json" || this.#type === "any") this.tooPrecise ??= numberLosingDigits(text);
+    if (this.#type?.startsWith("number") && losesDigits(text)) this.tooPrecise ??= text;
     if (this.#type !== undefined) return;
     if (isDoubtful) this.doubtful.add(text);
     else if (this.#looks?.length !== 0)

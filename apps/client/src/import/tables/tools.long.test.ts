@@ -216,6 +216,9 @@ describe("a report", () => {
     ",,203",
     "Yhteensä,,203",
     "Total for May,,203",
+    "Total,EUR,203",
+    "Total,2 items,203",
+    "EUR,Total,203",
     "\nSource: our shop,,",
     "Total,,203\nAverage,,101.5",
   ])("needs --footer for %j", async (footer) => {
@@ -226,7 +229,8 @@ describe("a report", () => {
   });
 
   it.each([
-    `${TABLE}Total,petrol,203`,
+    `${TABLE}Total,petrol,204`,
+    `${TABLE}Total,petrol,`,
     `${TABLE}c,,7`,
     `${TABLE}c,,`,
     "id,count\na,3\nb,4\nc,7",
@@ -241,6 +245,10 @@ describe("a report", () => {
     expect(await notes(`${TABLE}Subtotal,,203\nc,glue,1`)).toContain("Line 4 looks like a total");
   });
 
+  it.each(["Total,EUR,203\nc,glue,1", "Total,EUR,999"])("names the record %j", async (rows) => {
+    expect(await notes(TABLE + rows)).toContain("Line 4 looks like a total");
+  });
+
   it("takes its header from flags", async () => {
     const flags = { header: "2", columns: "id,n" };
     expect(await records("Stock,May\n,\u00a0x\na,3", flags)).toEqual([{ id: "a", n: "3" }]);
@@ -253,7 +261,67 @@ describe("a report", () => {
   });
 });
 
+describe("a first row that may not be the header", () => {
+  it.each([
+    ["--columns", "10115,Berlin\n01234,Altdorf"],
+    ["--columns", "1|Ann"],
+    ["--columns", "2000,Sydney\n3000,Melbourne"],
+    ["--columns", "ann@example.com,Ann\nbob@example.com,Bob"],
+    ["--header 2", "Kundenliste;Stand;31.12.2030\nid;name;plz\n1;A;01234"],
+    ["--header 3", "Kunden;Stand;31.12.2030\nFiliale;Nord;Seite 1\nid;name;plz\n1;A;01234"],
+  ])("stops the import, which names %s: %j", async (flag, file) => {
+    const hint = expect.arrayContaining([expect.stringContaining(flag)]);
+    await expect(plan(file)).rejects.toMatchObject({ hint });
+    expect(await notes(file, { header: "1" })).toBe("");
+  });
+
+  it.each([
+    ["--columns", "Ann,30\nBob,25"],
+    ["--columns", "Ann,1985\nBob,1990"],
+    ["--columns", "Ann,2031-01-31\nBob,2031-02-01"],
+    ["--columns", "Ann,Berlin\nBob,Berlin"],
+    ["--columns", "0,1,label\n5,6,x"],
+    ["--header 2", "Customers,North,Draft\nname,town,zip\nA,B,01234"],
+    ["--header 2", "Customers,Draft\nid,name\na,Ann"],
+  ])("gets a note that names %s: %j", async (flag, file) => {
+    expect(await notes(file)).toContain(flag);
+  });
+
+  it.each([
+    "id,2030,2031\na,1200,1300",
+    "town,2030,2031\nA,1,2",
+    "name,age\nAnn,NA\nBob,3",
+    "name,town\nAnn,Berlin\nBob,Rome",
+    "code,name\nde,German\nid,Indonesian",
+  ])("is not seen in %j", async (file) => {
+    expect(await notes(file)).toBe("");
+  });
+});
+
+it.each([
+  ["Rows without values, such as line 3,", "a,b\n1,x\n,\n2,y"],
+  ["Line 4 counts 2 rows, but the table has 1 with values", "a|b\n1|x\n|\n(2 rows)"],
+  ["Line 4 counts 2 rows, but the table has 1 with values", "a\nx\n\n(2 rows)"],
+  ['"1234567890123456.78", which was rounded', "id,a:number\n1,1234567890123456.78"],
+  ['"0,99999999999999999999", which was rounded', "id;a:number-comma\n1;0,99999999999999999999"],
+  ['"1234567890123456.78", which was rounded', '[{"id":1,"a":1234567890123456.78}]'],
+])("notes a loss: %s", async (note, file) => {
+  expect(await notes(file)).toContain(note);
+});
+
+it.each(["0.30000000000000004", "0.10000000000000001", "1.500000000000000000", "5e-324"])(
+  "the number %s has no digit to lose",
+  async (number) => {
+    expect(await notes(`id,a:number\n1,${number}`)).toBe("");
+  },
+);
+
 it.each<[string, string | Buffer, Flags?]>([
+  ["drawn with lines", "id  name \n--  -----\n1   Ann B\n"],
+  ["drawn with lines", "abc\n---\n1  \n"],
+  ["drawn with lines", "id,name\n--,----\n1,Ann\n"],
+  ["drawn with lines", "┌───┐\n│ a │\n├───┤\n│ 1 │\n└───┘\n"],
+  ["would be rounded", "id,a:number\n1,12345678901234567.89"],
   ["drawn with lines", sample("tools/psql-aligned.txt")],
   ["drawn with lines", "| id | a |\n| --- | --- |\n| 1 | x |"],
   ["a line of text above its JSON", '// towns\n{"id":1}'],

@@ -1,5 +1,5 @@
 /** Finds the separator and the header of a CSV file, from its first rows. */
-import { UsageError } from "../../cli/errors.js";
+import { UsageError } from "../../../cli/errors.js";
 import {
   type Dialect,
   filledCells,
@@ -8,10 +8,10 @@ import {
   sampleRows,
   type Separator,
   SEPARATORS,
-} from "../formats/csv-rows.js";
-import { isNumber } from "./numbers.js";
-import type { TableOptions } from "./options.js";
-import { quoted, ROW_CHARACTERS_MAX } from "./table.js";
+} from "../../formats/csv-rows.js";
+import { isNumber } from "../numbers.js";
+import type { TableOptions } from "../options.js";
+import { quoted, ROW_CHARACTERS_MAX } from "../table.js";
 
 const TITLE_ROWS_MAX = 20;
 /** The default of `sqlite3` and `psql -A`. Texts often have it, so it is the last choice. */
@@ -24,6 +24,8 @@ export interface CsvLayout {
   readonly headerLine: number;
   /** `write.table` of R has no cell in the header for its column of row names. */
   readonly lacksFirstName: boolean;
+  /** The first rows below the header. */
+  readonly below: readonly Row[];
 }
 
 interface Candidate {
@@ -56,7 +58,7 @@ export function csvLayout(sample: Sample, options: TableOptions): CsvLayout {
     .split(separator);
   const isSpaced = names.length > 0 && names.every((name) => name.startsWith(" "));
   const dialect = { ...dialectOf(separator, sample, options), isSpaced };
-  return { separator, dialect, headerLine, lacksFirstName: lacksFirstName(header, below) };
+  return { separator, dialect, headerLine, below, lacksFirstName: lacksFirstName(header, below) };
 }
 
 function dialectOf(separator: Separator, sample: Sample, options: TableOptions): Dialect {

@@ -1,17 +1,18 @@
 /** Reads a CSV file with a row that names the columns. */
 import { count } from "@vclock/toolkit/text";
 
-import { UsageError } from "../../cli/errors.js";
-import { splitType } from "../../records/column-types.js";
-import { unguardFormulas } from "../../records/formulas.js";
-import { ESCAPES_HINT, type Row, RowReader } from "../formats/csv-rows.js";
-import { checkNotJson } from "../formats/csv.js";
-import type { Notes } from "../formats/notes.js";
-import { invalidLine } from "../formats/record.js";
+import { UsageError } from "../../../cli/errors.js";
+import { splitType } from "../../../records/column-types.js";
+import { unguardFormulas } from "../../../records/formulas.js";
+import { ESCAPES_HINT, type Row, RowReader } from "../../formats/csv-rows.js";
+import { checkNotJson } from "../../formats/csv.js";
+import type { Notes } from "../../formats/notes.js";
+import { invalidLine } from "../../formats/record.js";
 import { type CsvLayout, csvLayout } from "./csv-layout.js";
-import { type BodyRow, footerOf, hasTotalLabel } from "./footer.js";
-import type { TableOptions } from "./options.js";
-import type { TableFile } from "./table-file.js";
+import { type BodyRow, footerOf, mayBeTotal } from "./footer.js";
+import { checkHeader } from "./header-doubts.js";
+import type { TableOptions } from "../options.js";
+import type { TableFile } from "../table-file.js";
 import {
   type Column,
   quoted,
@@ -20,7 +21,7 @@ import {
   type Table,
   type TableRow,
   UNNAMED,
-} from "./table.js";
+} from "../table.js";
 
 const SAMPLE_BYTES = 65_536;
 /** As many as Excel has. */
@@ -29,6 +30,10 @@ const COLUMNS_MAX = 16_384;
 const STATED_SEPARATOR = /^sep=([,;\t|])(?=[\r\n])/i;
 /** The line below the header of a table that is drawn for people, as by `psql` or in Markdown. */
 const RULE = /^[+|][-+|: ]{3,}$|^-{2,}[+|][-+|]+$/;
+/** How `sqlite3 -box` and `psql -x` start. */
+const FRAME = /^(?:[┌╭]─|-\[ RECORD 1 \])/;
+/** `sqlite3 -column` and `sqlcmd` put dashes below each name. */
+const UNDERLINE = /^-[- ,;\t]+$/;
 /** What R and MySQL write for no value, even in a column of text. */
 const DOUBTFUL: ReadonlySet<string> = new Set(["NA", "NULL", "#N/A", String.raw`\N`]);
 /** Report tools write `="01234"` to keep a zero, and `mongoexport` writes `ObjectId(…)`. */
@@ -54,15 +59,26 @@ export async function csvTable(file: TableFile, given: TableOptions, notes: Note
   const bytes = file.bytes.subarray(statement.length);
   const text = bytes.toString("utf8", 0, SAMPLE_BYTES);
   checkNotJson(text);
-  checkNotDrawn(text);
+  checkNotDrawn(text, options);
   const layout = csvLayout({ text, isWhole: bytes.length <= SAMPLE_BYTES }, options);
-  const allRows = (): AsyncIterable<BodyRow> => rowsOf(file.texts(bytes), layout);
-  const header = await findHeader(allRows(), layout, options, notes);
+  const header = await findHeader(rowsOf(file.texts(bytes), layout), layout, options, notes);
   const { columns, width } = header;
+  const headerLine = header.row?.line ?? 0;
+  if (header.row !== undefined && options.header === undefined) {
+    const below = layout.below.filter((row) => !repeats(header.row, row));
+    checkHeader(header.row, below, notes);
+  }
 
+  let firstEmpty: number | undefined;
+  // `,,` is a gap in a spreadsheet, but a row of NULLs in a database.
+  function noteEmpty({ line, content }: Row): void {
+    if (line < headerLine || content.length === 1) return;
+    firstEmpty ??= line;
+    notes.add(`Rows without values, such as line ${firstEmpty}, were not imported.`);
+  }
   async function* bodyRows(): AsyncGenerator<BodyRow, void> {
-    for await (const row of allRows()) {
-      if (row.line <= (header.row?.line ?? 0)) continue;
+    for await (const row of rowsOf(file.texts(bytes), layout, noteEmpty)) {
+      if (row.line <= headerLine) continue;
       if (repeats(header.row, row)) notes.add("Rows that repeat the header were not imported.");
       else yield row;
     }
@@ -76,7 +92,7 @@ export async function csvTable(file: TableFile, given: TableOptions, notes: Note
     let hasNoted = options.footer === 0 || isTyped || width === 1;
     for await (const row of bodyRows()) {
       if (row.line === footer[0]?.line) return;
-      if (!hasNoted && hasTotalLabel(row)) {
+      if (!hasNoted && mayBeTotal(row)) {
         notes.add(`Line ${row.line} looks like a total, but was imported as a record.`);
         hasNoted = true;
       }
@@ -88,18 +104,22 @@ export async function csvTable(file: TableFile, given: TableOptions, notes: Note
   return { separator: layout.separator, columns, rows, footer: footerRows };
 }
 
-function checkNotDrawn(sample: string): void {
-  if (!sample.split(/\r?\n/, 2).some((line) => RULE.test(line) && line.includes("--"))) return;
-  throw new UsageError(
-    "This table is drawn with lines, so its cells may be padded or wrapped.",
+function checkNotDrawn(sample: string, { header }: TableOptions): void {
+  const [first = "", second = ""] = sample.trimStart().split(/\r?\n/, 2);
+  const hasRule = [first, second].some((line) => RULE.test(line) && line.includes("--"));
+  const isUnderlined = UNDERLINE.test(second) && second.length >= first.trimEnd().length;
+  if (!hasRule && !FRAME.test(first) && !(isUnderlined && header === undefined)) return;
+  throw new UsageError("This table is drawn with lines, so its cells may be padded or wrapped.", [
     "Write it as CSV, as with:  psql --csv,  sqlite3 -header -csv  or  mysql --batch",
-  );
+    ...(isUnderlined && !hasRule ? ["If the dashes are a record, add:  --header 1"] : []),
+  ]);
 }
 
 /** The rows that are not empty. */
 async function* rowsOf(
   texts: AsyncIterable<string>,
   { separator, dialect }: CsvLayout,
+  onEmpty?: (row: Row) => void,
 ): AsyncGenerator<BodyRow, void> {
   const reader = new RowReader(separator, dialect);
   let isSetOff = false;
@@ -107,7 +127,8 @@ async function* rowsOf(
     for (const row of rows) {
       const { content, isQuoted, line } = row;
       const isEmpty = content.every((cell) => cell.trim() === "") && !isOfSpaces(row);
-      if (!isEmpty) yield { content, isQuoted, line, isSetOff };
+      if (isEmpty) onEmpty?.(row);
+      else yield { content, isQuoted, line, isSetOff };
       isSetOff = isEmpty;
     }
   }

@@ -4,11 +4,13 @@
  * Total is also the name of a company. So a row is left out only if its figures add up, or if it
  * could not be a record anyway. If only some signs point to a footer, the user decides.
  */
-import { filledCells, type Row } from "../formats/csv-rows.js";
-import type { Notes } from "../formats/notes.js";
-import { invalidLine } from "../formats/record.js";
-import { isNumber, MARKS, normalised } from "./numbers.js";
-import { quoted } from "./table.js";
+import { count } from "@vclock/toolkit/text";
+
+import { filledCells, type Row } from "../../formats/csv-rows.js";
+import type { Notes } from "../../formats/notes.js";
+import { invalidLine } from "../../formats/record.js";
+import { isNumber, MARKS, normalised } from "../numbers.js";
+import { quoted } from "../table.js";
 
 const TAIL_ROWS_MAX = 10;
 const TOTAL_WORD =
@@ -17,7 +19,7 @@ const ONLY_TOTAL = new RegExp(`^(?:${TOTAL_WORD}):?$`, "i");
 /** `Total for May`, but also `Total Recall`. */
 const STARTS_WITH_TOTAL = new RegExp(`^(?:${TOTAL_WORD})(?:$|[ :])`, "i");
 /** As `psql` and `sqlcmd` end a table. */
-const ROW_COUNT = /^\(\d+ rows?(?: affected)?\)$/;
+const ROW_COUNT = /^\((\d+) rows?(?: affected)?\)$/;
 const FOOTER_HINTS = [
   "To leave out rows at the end, give their number:  --footer 1",
   "If all rows are records, add:  --footer 0",
@@ -48,7 +50,11 @@ export async function footerOf(
 ): Promise<Row[]> {
   if (given === 0) return [];
   const tail: BodyRow[] = [];
-  for await (const row of body.rows()) if (tail.push(row) > (given ?? TAIL_ROWS_MAX)) tail.shift();
+  let rowCount = 0;
+  for await (const row of body.rows()) {
+    rowCount += 1;
+    if (tail.push(row) > (given ?? TAIL_ROWS_MAX)) tail.shift();
+  }
   const footer = given === undefined ? await findFooter(body, tail) : tail;
   const [first] = footer;
   if (first !== undefined) {
@@ -57,13 +63,24 @@ export async function footerOf(
     notes.add(
       `${rows} below the table, from ${quoted(labelOf(first))} in line ${first.line}, ${were} not imported.`,
     );
+    compareCount(first, rowCount - footer.length, notes);
   }
   return footer;
 }
 
+/** A row of NULLs is empty, and a cell with a line break makes two rows. */
+function compareCount(row: Row, found: number, notes: Notes): void {
+  const stated = Number(ROW_COUNT.exec(labelOf(row))?.[1] ?? found);
+  if (stated === found) return;
+  notes.add(
+    `Line ${row.line} counts ${count(stated, "row")}, but the table has ${found.toLocaleString("en-US")} with values.`,
+  );
+}
+
 async function findFooter(body: Body, tail: readonly BodyRow[]): Promise<Row[]> {
   const isRemark = (row: Row): boolean => body.width > 1 && filledCells(row).length === 1;
-  const start = tail.findLastIndex((row) => !isRemark(row) && !isFigures(row)) + 1;
+  const start =
+    tail.findLastIndex((row) => !isRemark(row) && !isFigures(row) && !mayBeTotal(row)) + 1;
   let doubtful: Row | undefined;
   for (const [at, row] of tail.entries()) {
     if (at < start) continue;
@@ -84,6 +101,9 @@ async function judge(row: BodyRow, body: Body): Promise<"record" | "footer" | "d
   const isLabelled = hasTotalLabel(row);
   const isRemark = row.isSetOff && isAlone && row.content[0] !== "" && label.includes(" ");
   if (isAlone && ROW_COUNT.test(label)) return "footer";
+  // In `Total,EUR,30`, only the sum speaks against a record.
+  if (!isAlone && !isFigures(row))
+    return !body.isTyped && (await compareWithAbove(row, body)).sums > 0 ? "doubtful" : "record";
   if (row.content.length < body.width) return isLabelled || isRemark ? "footer" : "record";
   // An app may well have a record with the id `total`, which holds the sum of the others.
   if (body.isTyped && (!isLabelled || label === label.toLowerCase())) return "record";
@@ -138,8 +158,15 @@ function isSum(total: string, sum: number, terms: number): boolean {
   return sum !== 0 && Math.abs(Number(total) - sum) <= rounding + Math.abs(sum) * 1e-12;
 }
 
+/** Whether a row has a word for a total, and a number or nothing else. */
+export function mayBeTotal(row: Row): boolean {
+  const { content } = row;
+  const hasWord = content.some((cell) => STARTS_WITH_TOTAL.test(cell.trim()));
+  return hasWord && (hasTotalLabel(row) || content.slice(1).some(isFigure));
+}
+
 /** Whether a row starts with a word for a total, and has only numbers after it. */
-export function hasTotalLabel(row: Row): boolean {
+function hasTotalLabel(row: Row): boolean {
   return STARTS_WITH_TOTAL.test(labelOf(row)) && isFigures(row);
 }
 
