@@ -28,7 +28,8 @@ export default class AccessIssuer extends VcCommand {
     "Let only its author change a comment": `vc access issuer app --rules '{"comments/": {"write": "author"}}'`,
   });
   static override documents = {
-    "--json": '{"name", "issuer", "isNew"}; issuer is the entry in the access file',
+    "--json":
+      '{"name", "issuer", "isNew", "warnings"?: [text]}; issuer is the entry in the access file. Warnings also go to standard error',
   };
   static override related = ["access list", "access test", "doctor"];
   static override args = {
