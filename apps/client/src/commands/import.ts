@@ -30,7 +30,6 @@ export default class Import extends VcCommand {
   static override description =
     "Reads a file of vc export, keys and values in CSV or JSON, or a dump of Redis, CouchDB, PouchDB, etcd, Consul or Workers KV. With --records, it reads a table in CSV or JSON. No update that is made meanwhile is lost. If the import stops, run the same command again: it writes only what is missing.";
   static override examples = examples({
-    "Import an export": "vc import keys.jsonl",
     "Set the keys back to what an export has": "vc import keys.jsonl --existing replace",
     "Import a table": "vc import cards.csv --records cards/ --type votes:number",
     "Import all keys of etcd": 'etcdctl get "" --from-key --write-out=json | vc import -',
@@ -60,16 +59,16 @@ export default class Import extends VcCommand {
       default: "keep",
       helpGroup: "REQUEST",
       description:
-        "what to do with a key or record that has other values: keep them, replace them, or add those of the file as a conflict",
+        "for a key or record with other values: keep them, replace them, or add a conflict",
     }),
-    authors: toggle("keep an export's authors and times, or fail; default: if allowed", {
+    authors: toggle("keep authors and times, or fail [default: if allowed]", {
       allowNo: true,
       exclusive: ["records"],
     }),
     members: toggle("also import the members and links of spaces that exist", {
       exclusive: ["records"],
     }),
-    encoding: option("NAME", "of a file that is not UTF-8 or UTF-16, such as windows-1252"),
+    encoding: option("NAME", "such as windows-1252 [default: UTF-8 or UTF-16]"),
     ...tableFlags,
   };
 

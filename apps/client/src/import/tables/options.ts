@@ -16,19 +16,16 @@ export const tableFlags = {
   type: listOption("COLUMN:TYPE", "number, boolean, date, list, json or string", REPEATED),
   copy: option("NAME", "add rows without ids once more, as new records", WITH_RECORDS),
   table: option("NAME", "import only this array of a JSON object", WITH_RECORDS),
-  separator: option("CHARACTER", "what stands between the cells of CSV", WITH_RECORDS),
+  separator: option("CHAR", "what stands between the cells of CSV", WITH_RECORDS),
   header: option("LINE", "the line that names the columns", WITH_RECORDS),
   columns: option("NAMES", "name the columns of a file without a header: id,title", WITH_RECORDS),
   footer: option("ROWS", "how many rows at the end are no records", WITH_RECORDS),
   null: listOption("TEXT", "a cell that stands for no value, such as NA", REPEATED),
   backslashes: toggle("a backslash escapes the next character", WITH_RECORDS),
-  resaved: toggle(
-    "match ids that a spreadsheet has changed; --no-resaved takes all cells as they are",
-    {
-      ...WITH_RECORDS,
-      allowNo: true,
-    },
-  ),
+  resaved: toggle("match ids that a spreadsheet changed; or --no-resaved", {
+    ...WITH_RECORDS,
+    allowNo: true,
+  }),
 };
 
 const CSV_FLAGS = [
