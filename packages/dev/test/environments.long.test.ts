@@ -62,3 +62,25 @@ it("says so if fake timers stand still, and goes on with real ones", async () =>
   await app.sync();
   expect(await app.backend.get("users/ann/a")).toBe(1);
 });
+
+it("leaves the server and later tests working after a device went offline under fake timers", async () => {
+  const app = await startTestApp();
+  const ann = await app.device("ann");
+  vi.useFakeTimers();
+  await ann.offline();
+  // Gives the server time to notice.
+  await expect(app.sync()).rejects.toMatchObject(STUCK);
+  vi.useRealTimers();
+  await app.backend.update("a", 1, { timeoutMs: 5_000 });
+  await app.close();
+  await using later = await startTestApp();
+  expect(await later.backend.get("a")).toBeUndefined();
+});
+
+it("answers the backend under fake timers that stand still", async () => {
+  await using app = await startTestApp();
+  vi.useFakeTimers();
+  await Promise.all([app.backend.update("a", 1), app.backend.update("b", 2)]);
+  vi.useRealTimers();
+  expect(await app.backend.get("b")).toBe(2);
+});

@@ -4,6 +4,8 @@
  *
  * All inputs of one turn share a step, and so a batch and one write per socket.
  */
+// Not the globals: a test's fake timers would drop a step, and the loop would wait for it for ever.
+import { clearImmediate, setImmediate } from "node:timers";
 import type { ReadReply, ReadRequest, ServerStatus } from "@vclock/protocol";
 import {
   StoreError,

@@ -35,8 +35,12 @@ export async function transportFor(
 
 /** Calls back after the event loop has read pending socket data. @returns removes the callback */
 export function afterReading(callback: () => void): () => void {
-  const immediate = setImmediate(callback);
-  return () => clearImmediate(immediate);
+  // Not `clearImmediate`: given the handle of a test's fake timer, it stops all later immediates.
+  let isRemoved = false;
+  setImmediate(() => {
+    if (!isRemoved) callback();
+  });
+  return () => void (isRemoved = true);
 }
 
 /** Lets the process end although the timer is set. */

@@ -1,4 +1,4 @@
-import { expect, it } from "vitest";
+import { expect, it, vi } from "vitest";
 import { countRequest, sendSoon } from "./sending.js";
 
 /** Returns what happened after each step of this turn, and in the next one. */
@@ -20,4 +20,11 @@ it("sends a single request in the same turn, after what the program does at once
 
 it("sends several requests together, at the end of the turn", async () => {
   expect(await sentWith(2)).toEqual(["went on", "turn ends", "sent"]);
+});
+
+it("goes on sending after a test has dropped its fake timers", async () => {
+  vi.useFakeTimers();
+  sendSoon(() => undefined);
+  vi.useRealTimers();
+  expect(await sentWith(2)).toContain("sent");
 });

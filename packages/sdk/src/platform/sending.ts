@@ -6,6 +6,9 @@
  * one write, and a server receives those of several clients at once.
  */
 
+// Not the global: if the fake timers of a test dropped the call, no connection would send again.
+import { setImmediate } from "node:timers";
+
 /** Requests of all connections, queued or in flight. */
 let requests = 0;
 let waiting: (() => void)[] = [];
