@@ -1,13 +1,14 @@
 /** Several users of one project. The tests of Vite and of `vc dev` run them as processes. */
 import { spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
-import { writeFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
 import type { DevMode, DevOptions } from "../src/mode/dev-mode.js";
 import { resetData } from "../src/mode/folder.js";
 import { findStarted, folderOf } from "../src/mode/project.js";
 import { shareDevMode } from "../src/mode/shared-mode.js";
+import { leaseDevMode } from "../src/plugin/shared-modes.js";
 import { createProject, isolate, outcomeOf, signIn } from "./support/project.js";
 
 const RULES = { "numbers/": { role: "backend" } } as const;
@@ -19,6 +20,13 @@ async function share(dir: string, options: DevOptions = {}, warn = vi.fn()): Pro
   const mode = await shareDevMode(dir, options, warn);
   onTestFinished(() => mode.close());
   return mode;
+}
+
+/** What the server's access file has for demo users. */
+function accessIn(dir: string): { paths: string[]; storageBytes: number } {
+  const file = JSON.parse(readFileSync(join(folderOf(dir), "access.json"), "utf8"));
+  const { rules = {}, storageBytes } = file.issuers.demo;
+  return { paths: Object.keys(rules), storageBytes };
 }
 
 describe("the processes of a project", () => {
@@ -53,16 +61,75 @@ describe("the processes of a project", () => {
     await share(dir, { rules: RULES }, warn);
     expect(warn).not.toHaveBeenCalled();
 
-    await share(dir, { storageBytes: 1_000_000 }, warn);
+    await share(dir, { rules: { "other/": { role: "backend" } } }, warn);
     expect(warn).toHaveBeenCalledWith(expect.stringContaining("These replace them"));
   });
 
-  it("do not join a server that keeps no data, or that has another port", async () => {
-    const [dir, other] = [createProject(), createProject()];
-    await share(dir, { memory: true });
-    expect(await outcomeOf(share(dir))).toBe("VC_DEV_IN_USE");
-    const { httpPort } = await share(other);
-    expect(await outcomeOf(share(other, { port: httpPort }))).toBe("VC_DEV_IN_USE");
+  it("set the rules and the quota independently, and take back only their own", async () => {
+    const dir = createProject({ "rules.json": JSON.stringify(RULES) });
+    const rules = join(dir, "rules.json");
+    const warn = vi.fn();
+    const first = await share(dir, { rules });
+    const second = await share(dir, { storageBytes: 9_000 }, warn);
+    expect(accessIn(dir)).toEqual({ paths: ["numbers/"], storageBytes: 9_000 });
+    expect(warn).not.toHaveBeenCalled();
+    writeFileSync(rules, '{ "other/": { "role": "backend" } }');
+    await expect.poll(() => accessIn(dir)).toEqual({ paths: ["other/"], storageBytes: 9_000 });
+    first.setAccess({});
+    expect(accessIn(dir)).toEqual({ paths: [], storageBytes: 9_000 });
+
+    await share(dir, { storageBytes: 8_000 }, warn);
+    expect(warn).toHaveBeenCalledWith(expect.stringContaining("These replace them"));
+    second.setAccess({});
+    expect(accessIn(dir)).toEqual({ paths: [], storageBytes: 50_000_000 });
+  });
+
+  it("take over while their file of rules is invalid, and apply it once it is fixed", async () => {
+    const dir = createProject({ "rules.json": JSON.stringify(RULES) });
+    const rules = join(dir, "rules.json");
+    const first = await share(dir);
+    await share(dir, { rules });
+    writeFileSync(rules, "{");
+    await first.close();
+    await expect.poll(() => findStarted(dir)?.url).toBe(first.url);
+    expect(accessIn(dir).paths).toEqual(["numbers/"]);
+    writeFileSync(rules, '{ "other/": { "role": "backend" } }');
+    await expect.poll(() => accessIn(dir).paths).toEqual(["other/"]);
+  });
+
+  it("try again after a takeover has failed", async () => {
+    const dir = createProject();
+    const warn = vi.fn();
+    const first = await share(dir);
+    await share(dir, {}, warn);
+    const path = join(folderOf(dir), "secrets.json");
+    const secrets = readFileSync(path);
+    writeFileSync(path, "{");
+    await first.close();
+    await expect.poll(() => warn.mock.lastCall?.[0]).toContain("cannot start in this process");
+    writeFileSync(path, secrets);
+    await expect.poll(() => findStarted(dir)?.url).toBe(first.url);
+    expect(warn).toHaveBeenCalledOnce();
+  });
+
+  it("start the project's server beside one in memory, and then join that", async () => {
+    const dir = createProject();
+    const inMemory = await share(dir, { memory: true });
+    const own = await share(dir);
+    expect(own.url).not.toBe(inMemory.url);
+    expect((await share(dir)).url).toBe(own.url);
+    await (await signIn(inMemory.url)).update("users/ann/a", 1);
+    await inMemory.close();
+    expect(findStarted(dir)?.url).toBe(own.url);
+  });
+
+  it("do not join a server that has another port, and name both ports", async () => {
+    const dir = createProject();
+    const { httpPort, url } = await share(dir);
+    await expect(share(dir, { port: httpPort })).rejects.toMatchObject({
+      code: "VC_DEV_IN_USE",
+      message: expect.stringContaining(`port ${new URL(url).port}, not ${httpPort}`),
+    });
   });
 
   it("start after one was killed while it started", async () => {
@@ -84,6 +151,15 @@ describe("the apps of a workspace", () => {
       expect(findStarted(root)?.url).toBe(web.url);
     },
   );
+
+  it("keep their own options in one process", async () => {
+    const root = createProject({ ...APPS, "pnpm-workspace.yaml": "" });
+    const web = await leaseDevMode(join(root, "apps/web"), { memory: true }, vi.fn());
+    onTestFinished(() => web.release());
+    const admin = await leaseDevMode(join(root, "apps/admin"), {}, vi.fn());
+    onTestFinished(() => admin.release());
+    expect((await fetch(web.mode.url)).status).toBe(200);
+  });
 
   it("keep the data that they have of their own, until a reset", async () => {
     const root = createProject(APPS);

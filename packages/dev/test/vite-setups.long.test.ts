@@ -9,7 +9,7 @@ import { createAuthority, issueCertificate } from "@vclock/toolkit/certificates"
 import { freePorts } from "@vclock/toolkit/ports";
 import { createServer, type InlineConfig, type ViteDevServer } from "vite";
 import { beforeEach, expect, it, onTestFinished } from "vitest";
-import { findStarted, type LastStart } from "../src/mode/project.js";
+import { findStarted, isAlive, type LastStart } from "../src/mode/project.js";
 import { vclock } from "../src/vite.js";
 import { createProject, isolate, signIn } from "./support/project.js";
 
@@ -95,7 +95,8 @@ it("Vite's https port signs in only pages at localhost that connect to it direct
   expect(await ask({ origin: "https://localhost:3000" })).toEqual([200, 101]);
   expect(await ask({ origin: "https://other.example" })).toEqual([403, 403]);
   expect(await ask({ host: "rebound.example" })).toEqual([403, 403]);
-  expect(await ask({ "x-forwarded-for": "192.0.2.1" })).toEqual([403, 403]);
+  for (const name of ["x-forwarded-for", "x-forwarded-host", "x-forwarded-proto", "via"])
+    expect(await ask({ [name]: "192.0.2.1" }), name).toEqual([403, 403]);
   // Stands for another machine. Only Linux has this address.
   if (process.platform === "linux") expect(await ask({}, "127.0.0.2")).toEqual([403, 403]);
 });
@@ -130,7 +131,10 @@ it("two apps of a monorepo start at once, and each outlives the other", async ()
   await expect.poll(() => findStarted(root)).toMatchObject({ url, pid: other?.pid });
   await expect.poll(() => ann.get("users/ann/a")).toBe(1);
 
-  const again = await start("web");
+  // Vite refuses to run twice in one folder.
+  const stopped = running.findIndex((child) => child.pid === pid);
+  await expect.poll(() => isAlive(pid ?? 0)).toBe(false);
+  const again = await start(apps[stopped] ?? "");
   other?.kill("SIGTERM");
   await expect.poll(() => findStarted(root)).toMatchObject({ url, pid: again.pid });
   await expect.poll(() => ann.get("users/ann/a")).toBe(1);

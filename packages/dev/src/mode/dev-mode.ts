@@ -1,14 +1,22 @@
 /** Development mode of one project: a server with the project's data, and a gate for its pages. */
-import { unwatchFile, watchFile } from "node:fs";
+import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { DataDirectoryError, ListenError } from "@vclock/server";
 import { DevError } from "../errors.js";
 import { LOOPBACK } from "../loopback.js";
-import { accessOf, type AccessOptions, replaceFile, warningsOf } from "../server/access.js";
+import { ACCESS_FILE, accessOf, type AccessOptions, replaceFile } from "../server/access.js";
 import { type DevServer, type DevServerOptions, startDevServer } from "../server/dev-server.js";
 import { newSecrets } from "../server/secrets.js";
-import { createFolder, findRunning, inUse, secretsFor, START_AFRESH } from "./folder.js";
+import {
+  createFolder,
+  findRunning,
+  inUse,
+  secretsFor,
+  START_AFRESH,
+  usesDataIn,
+} from "./folder.js";
 import { type Gate, openGate } from "./gate.js";
+import { OwnAccess } from "./own-access.js";
 import {
   DATA,
   type Endpoints,
@@ -36,7 +44,6 @@ export interface DevMode extends Endpoints {
 }
 
 const OPTIONS: readonly string[] = ["rules", "storageBytes", "memory", "port"];
-const RULES_POLL_MS = 250;
 
 /** @throws DevError for an option that is unknown or invalid */
 export function checkOptions(options: DevOptions): void {
@@ -77,13 +84,15 @@ export async function startDevMode(
   checkMayStart(options);
   const { memory, port, ...access } = options;
   const running = await findRunning(dir);
-  if (running !== undefined && !memory) throw inUse(running);
   const folder = folderOf(dir);
+  if (running !== undefined && !memory && usesDataIn(folder, running)) throw inUse(running);
   createFolder(folder);
   const last = readLastStart(folder);
   const dataDir = join(folder, DATA);
+  // A reset deletes the access file too.
+  const hasAccess = existsSync(join(folder, ACCESS_FILE));
   const secrets = memory ? newSecrets() : secretsFor(folder, dataDir);
-  const place = memory ? {} : { folder, dataDir, keepsAccess };
+  const place = memory ? {} : { folder, dataDir, keepsAccess: keepsAccess && hasAccess };
   const server = await startAtLastPorts({ ...access, ...place, secrets, logLevel: "error" }, last);
   const gate = await openGateAt(server, secrets.id, port, last).catch(async (error: unknown) => {
     await server.close();
@@ -96,20 +105,17 @@ export async function startDevMode(
     const start: LastStart = { format: 1, ...endpoints, ...process };
     replaceFile(join(folder, LAST_START), JSON.stringify(start));
   };
-  // A server in memory can run beside the project's own, as for tests. `vc` stays with the first.
-  if (running === undefined) record({ pid: process.pid });
-  let unwatch = watchRules(server, access, warn);
+  // A server in memory can run beside the project's own, as for tests. `vc` uses the project's own.
+  if (running === undefined || !memory) record({ pid: process.pid });
+  const own = new OwnAccess((changed) => server.setAccess(changed), warn);
+  own.watch(access);
   return {
     ...endpoints,
     dashboardUrl: dashboardUrlOf(endpoints),
     folder: memory ? undefined : folder,
-    setAccess(changed) {
-      server.setAccess(changed);
-      unwatch();
-      unwatch = watchRules(server, changed, warn);
-    },
+    setAccess: (changed) => own.set(changed),
     async close() {
-      unwatch();
+      own.unwatch();
       await gate.close();
       await server.close();
       if (readLastStart(folder)?.url === gate.url) record({});
@@ -153,25 +159,4 @@ async function openGateAt(
 
 function portOf(url: string): number {
   return Number(new URL(url).port);
-}
-
-/** Warns of doubtful rules, and applies a file of rules whenever it changes. @returns ends that */
-export function watchRules(
-  server: Pick<DevServer, "setAccess">,
-  access: AccessOptions,
-  warn: (message: string) => void,
-): () => void {
-  const { rules } = access;
-  for (const warning of warningsOf(access)) warn(warning);
-  if (typeof rules !== "string") return () => undefined;
-  const reload = (): void => {
-    try {
-      server.setAccess(access);
-      for (const warning of warningsOf(access)) warn(warning);
-    } catch (error) {
-      warn(`The earlier rules stay: ${(error as Error).message}`);
-    }
-  };
-  watchFile(rules, { interval: RULES_POLL_MS, persistent: false }, reload);
-  return () => unwatchFile(rules, reload);
 }

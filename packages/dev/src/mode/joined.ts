@@ -1,15 +1,16 @@
 /** The development mode that another process runs, as this process uses it. */
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
+import { isDeepStrictEqual } from "node:util";
 import {
-  ACCESS_FILE,
   accessOf,
   type AccessOptions,
-  textOfAccess,
-  writeAccess,
+  ISSUER,
+  readAccess,
+  STORAGE_BYTES,
+  updateAccess,
 } from "../server/access.js";
-import { type DevMode, dashboardUrlOf, watchRules } from "./dev-mode.js";
+import { type DevMode, dashboardUrlOf } from "./dev-mode.js";
 import { readSecrets } from "./folder.js";
+import { OwnAccess } from "./own-access.js";
 import type { Endpoints } from "./project.js";
 
 /** The server reloads its access file, so any process can give it rules. */
@@ -19,26 +20,25 @@ export function joinRunning(
   warn: (message: string) => void,
 ): DevMode {
   const endpoints = { url, address, httpPort, backendToken };
-  const secrets = readSecrets(folder);
-  const write = (access: AccessOptions): void =>
-    void writeAccess(folder, accessOf(access, secrets), secrets);
-  let unwatch = (): void => undefined;
+  const own = new OwnAccess((changed) => updateAccess(folder, changed, readSecrets(folder)), warn);
   return {
     ...endpoints,
     dashboardUrl: dashboardUrlOf(endpoints),
     folder,
-    setAccess(access) {
-      write(access);
-      unwatch();
-      unwatch = watchRules({ setAccess: write }, access, warn);
-    },
-    close: async () => unwatch(),
+    setAccess: (access) => own.set(access),
+    close: async () => own.unwatch(),
   };
 }
 
-/** Whether the running server has rules or a quota, and other ones than these. */
+/** Whether these options would replace rules or a quota that the running server was given. */
 export function hasOtherAccess(folder: string, access: AccessOptions): boolean {
-  const secrets = readSecrets(folder);
-  const present = readFileSync(join(folder, ACCESS_FILE), "utf8");
-  return [{}, access].every((each) => textOfAccess(accessOf(each, secrets)) !== present);
+  const present = readAccess(folder);
+  const rules = accessOf(access, readSecrets(folder)).issuers?.[ISSUER]?.rules;
+  const replaces = (given: unknown, had: unknown, byDefault: unknown): boolean =>
+    given !== undefined &&
+    ![undefined, byDefault, given].some((each) => isDeepStrictEqual(each, had));
+  return (
+    replaces(rules, present.rules, {}) ||
+    replaces(access.storageBytes, present.storageBytes, STORAGE_BYTES)
+  );
 }

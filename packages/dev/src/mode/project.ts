@@ -60,7 +60,7 @@ function allFolders(env: Env): string {
 }
 
 /** The nearest folder with a package.json, or `dir`. */
-function packageOf(dir: string): string {
+export function packageOf(dir: string): string {
   // On Windows, only the native function spells `c:\App` and `C:\app` alike.
   const real = process.platform === "win32" ? realpathSync.native(dir) : realpathSync(dir);
   return findAbove(real, (folder) => existsSync(join(folder, "package.json"))) ?? real;

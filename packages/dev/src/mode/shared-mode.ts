@@ -5,19 +5,22 @@
  * others starts the server again, with the same data, ports and rules. Pages only reconnect.
  */
 import { setTimeout as delay } from "node:timers/promises";
+import { DevError } from "../errors.js";
 import type { AccessOptions } from "../server/access.js";
 import { checkMayStart, type DevMode, type DevOptions, startDevMode } from "./dev-mode.js";
-import { findRunning, inUse, usesDataIn } from "./folder.js";
+import { findRunning, usesDataIn } from "./folder.js";
 import { hasOtherAccess, joinRunning } from "./joined.js";
-import { folderOf, workspaceFolderOf } from "./project.js";
+import { folderOf, type LastStart, workspaceFolderOf } from "./project.js";
 import { withStartLock } from "./start-lock.js";
 
 const CHECK_MS = 500;
 
 const OWN_DATA =
   "This app has its own data, so it does not share the workspace's. To delete its data and share, stop it and run in its folder: npx vc dev --reset";
+const OTHER_ADDRESS =
+  "Development mode has started again at another address. Restart this process.";
 const OTHER_ACCESS =
-  "Another process of this project set other rules or another quota. These replace them. Give all apps the same ones, or give them to only one app.";
+  "The running server had other rules or another quota, from another app or from an earlier start of this one. These replace them. Give all apps the same ones.";
 
 /**
  * Joins the development mode of the project that `dir` is in, or starts it.
@@ -31,12 +34,13 @@ export async function shareDevMode(
   warn: (message: string) => void,
 ): Promise<DevMode> {
   checkMayStart(options);
-  if (options.memory) return startDevMode(dir, options, warn);
   const folder = folderOf(dir);
+  // Without the lock, it could overwrite the record of the project's own server.
+  if (options.memory) return withStartLock(folder, () => startDevMode(dir, options, warn));
   if (folder !== workspaceFolderOf(dir)) warn(OWN_DATA);
   const place = { dir, folder, warn };
-  const part = await withStartLock(folder, () => joinOrStart(place, options, false));
-  return new SharedMode(place, options, part);
+  const part = await withStartLock(folder, () => joinOrStart(place, options));
+  return new SharedMode(place, options.port, part);
 }
 
 interface Place {
@@ -51,25 +55,25 @@ interface Part {
   readonly runsServer: boolean;
 }
 
-/** A process without rules or a quota leaves those of the others alone. */
-function setsAccess({ rules, storageBytes }: AccessOptions): boolean {
-  return rules !== undefined || storageBytes !== undefined;
+/** The running server that has the project's data. One in memory does not count. */
+async function findShared({ dir, folder }: Place): Promise<LastStart | undefined> {
+  const running = await findRunning(dir);
+  return running !== undefined && usesDataIn(folder, running) ? running : undefined;
 }
 
-async function joinOrStart(place: Place, options: DevOptions, isTakeover: boolean): Promise<Part> {
+async function joinOrStart(place: Place, options: DevOptions): Promise<Part> {
   const { dir, folder, warn } = place;
-  const running = await findRunning(dir);
-  if (running === undefined) {
-    const keepsAccess = isTakeover && !setsAccess(options);
-    return { mode: await startDevMode(dir, options, warn, keepsAccess), runsServer: true };
+  const running = await findShared(place);
+  if (running === undefined)
+    return { mode: await startDevMode(dir, options, warn), runsServer: true };
+  const { port } = new URL(running.url);
+  if (options.port && options.port !== Number(port)) {
+    const message = `Development mode already runs for this project at port ${port}, not ${options.port}. Give all apps the same port, or leave it out here, or stop process ${running.pid}.`;
+    throw new DevError("VC_DEV_IN_USE", message);
   }
-  const isOtherPort = Boolean(options.port) && options.port !== Number(new URL(running.url).port);
-  if (isOtherPort || !usesDataIn(folder, running)) throw inUse(running);
   const mode = joinRunning(folder, running, warn);
-  if (setsAccess(options)) {
-    if (hasOtherAccess(folder, options)) warn(OTHER_ACCESS);
-    mode.setAccess(options);
-  }
+  if (hasOtherAccess(folder, options)) warn(OTHER_ACCESS);
+  mode.setAccess(options);
   return { mode, runsServer: false };
 }
 
@@ -83,10 +87,12 @@ class SharedMode implements DevMode {
   readonly #place: Place;
   readonly #closed = new AbortController();
   readonly #standingBy: Promise<void>;
-  #options: DevOptions;
-  #part: Part;
+  /** It keeps giving the server this process's rules, also after a takeover. */
+  readonly #first: DevMode;
+  /** The server, once this process runs it. */
+  #server: DevMode | undefined;
 
-  constructor(place: Place, options: DevOptions, part: Part) {
+  constructor(place: Place, port: number | undefined, part: Part) {
     this.url = part.mode.url;
     this.address = part.mode.address;
     this.httpPort = part.mode.httpPort;
@@ -94,40 +100,52 @@ class SharedMode implements DevMode {
     this.dashboardUrl = part.mode.dashboardUrl;
     this.folder = place.folder;
     this.#place = place;
-    this.#options = options;
-    this.#part = part;
-    this.#standingBy = this.#standBy().catch((error: Error) => {
-      if (this.#closed.signal.aborted) return;
-      place.warn(`The server has stopped, and cannot start in this process: ${error.message}`);
-    });
+    this.#first = part.mode;
+    this.#server = part.runsServer ? part.mode : undefined;
+    this.#standingBy = this.#standBy(port);
   }
 
   setAccess(access: AccessOptions): void {
-    const { rules, storageBytes } = access;
-    if (setsAccess(access) || setsAccess(this.#options)) this.#part.mode.setAccess(access);
-    this.#options = { ...this.#options, rules, storageBytes };
+    this.#first.setAccess(access);
   }
 
   async close(): Promise<void> {
     if (this.#closed.signal.aborted) return;
     this.#closed.abort();
     await this.#standingBy;
-    const { mode, runsServer } = this.#part;
+    const server = this.#server;
+    if (server !== this.#first) await this.#first.close();
     // Without the lock, the next process would find the ports still in use, and take others.
-    await (runsServer ? withStartLock(this.folder, () => mode.close()) : mode.close());
+    if (server !== undefined) await withStartLock(this.folder, () => server.close());
   }
 
-  /** Waits for the server to stop, and then starts it, unless another process is faster. */
-  async #standBy(): Promise<void> {
-    const { dir, folder, warn } = this.#place;
-    while (!this.#part.runsServer) {
-      await delay(CHECK_MS, undefined, { signal: this.#closed.signal });
-      const isRunning = (await findRunning(dir))?.url === this.#part.mode.url;
-      if (isRunning) continue;
-      await this.#part.mode.close();
-      this.#part = await withStartLock(folder, () => joinOrStart(this.#place, this.#options, true));
-      if (this.#part.mode.url !== this.url)
-        warn("Development mode has started again at another address. Restart this process.");
+  /** Waits for the server to stop, and then tries to start it until some process runs it. */
+  async #standBy(port: number | undefined): Promise<void> {
+    const { signal } = this.#closed;
+    let said: string | undefined;
+    while (this.#server === undefined) {
+      let problem: string | undefined;
+      try {
+        await delay(CHECK_MS, undefined, { signal });
+        const { url } = (await findShared(this.#place)) ?? (await this.#takeOver(port));
+        if (url !== this.url) problem = OTHER_ADDRESS;
+      } catch (error) {
+        if (signal.aborted) return;
+        problem = `The server has stopped, and cannot start in this process: ${(error as Error).message}`;
+      }
+      if (problem !== undefined && problem !== said) this.#place.warn(problem);
+      said = problem;
     }
+  }
+
+  /** Starts the server with the rules that it had, unless another process is faster. */
+  #takeOver(port: number | undefined): Promise<{ readonly url: string }> {
+    const { dir, folder, warn } = this.#place;
+    return withStartLock(folder, async () => {
+      const running = await findShared(this.#place);
+      if (running !== undefined) return running;
+      this.#server = await startDevMode(dir, { port }, warn, true);
+      return this.#server;
+    });
   }
 }

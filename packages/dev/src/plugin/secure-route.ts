@@ -13,7 +13,8 @@ import { forward, isFromThisMachine, refuseUpgrade, TEXT_HEADERS } from "../mode
 
 const ROUTE = "/__vclock";
 const LOOPBACK_ADDRESSES = new Set([LOOPBACK, "::1", `::ffff:${LOOPBACK}`]);
-const OF_PROXIES = ["forwarded", "x-forwarded-for", "x-real-ip"];
+/** Headers that proxies add. One that adds none cannot be told from a browser. */
+const OF_PROXIES = /^(forwarded|via|x-real-ip|x-forwarded-.+)$/;
 
 /**
  * @param gateUrl of the demo sign-in
@@ -42,7 +43,7 @@ export function addSecureRoute(server: ViteDevServer, gateUrl: string): string |
 }
 
 function isAllowed(request: IncomingMessage): boolean {
-  const isDirect = OF_PROXIES.every((name) => request.headers[name] === undefined);
+  const isDirect = !Object.keys(request.headers).some((name) => OF_PROXIES.test(name));
   const isLocal = LOOPBACK_ADDRESSES.has(request.socket.remoteAddress ?? "");
   return isDirect && isLocal && isFromThisMachine(request);
 }

@@ -3,7 +3,7 @@
  * the new server before it closes the old one, so for a moment both use the same data.
  */
 import { checkOptions, type DevMode, type DevOptions } from "../mode/dev-mode.js";
-import { folderOf } from "../mode/project.js";
+import { packageOf } from "../mode/project.js";
 import { shareDevMode } from "../mode/shared-mode.js";
 
 interface Shared {
@@ -20,7 +20,7 @@ export interface Lease {
   release(): Promise<void>;
 }
 
-/** By folder. It is global, because Vite may bundle this module into each version of its config. */
+/** By package. Global, because Vite may bundle this module into each version of its config. */
 const SHARED = Symbol.for("@vclock/dev/modes");
 /** Settles when the last start or stop has ended. */
 const TURN = Symbol.for("@vclock/dev/turn");
@@ -50,7 +50,7 @@ async function lease(
 ): Promise<Lease> {
   checkOptions(options);
   const modes = ((globalThis as Holder)[SHARED] ??= new Map());
-  const folder = folderOf(root);
+  const folder = packageOf(root);
   const stop = async (stopped: Shared): Promise<void> => {
     if (modes.get(folder) !== stopped) return;
     modes.delete(folder);

@@ -28,7 +28,7 @@ export interface AccessOptions {
 export const ISSUER = "demo";
 export const ACCESS_FILE = "access.json";
 const KEY_FILE = "demo.pub";
-const STORAGE_BYTES = 50_000_000;
+export const STORAGE_BYTES = 50_000_000;
 const ALL = [""];
 
 /** @throws DevError if a server would reject these options */
@@ -79,12 +79,25 @@ export function writeAccess(folder: string, access: AccessDocument, secrets: Sec
   const publicKey = createPublicKey(secrets.privateKey).export({ type: "spki", format: "pem" });
   replaceFile(join(folder, KEY_FILE), publicKey.toString());
   const path = join(folder, ACCESS_FILE);
-  replaceFile(path, textOfAccess(access));
+  replaceFile(path, `${JSON.stringify(access, undefined, 2)}\n`);
   return path;
 }
 
-export function textOfAccess(access: AccessDocument): string {
-  return `${JSON.stringify(access, undefined, 2)}\n`;
+/** Changes the access file. An option that is left out stays, since another app may have set it. */
+export function updateAccess(folder: string, changed: AccessOptions, secrets: Secrets): void {
+  const present = readAccess(folder);
+  const { rules = present.rules, storageBytes = present.storageBytes } = changed;
+  writeAccess(folder, accessOf({ rules, storageBytes }, secrets), secrets);
+}
+
+/** The rules and the quota in the access file. None if the server would reject that file. */
+export function readAccess(folder: string): AccessOptions {
+  try {
+    const { issuers } = parseAccess(readFileSync(join(folder, ACCESS_FILE), "utf8"));
+    return { rules: issuers?.[ISSUER]?.rules, storageBytes: issuers?.[ISSUER]?.storageBytes };
+  } catch {
+    return {};
+  }
 }
 
 /** Readers never see half a file, and only its owner can read it. */

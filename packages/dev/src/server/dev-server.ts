@@ -11,7 +11,14 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type LogLevel, startTestServer } from "@vclock/server";
 import { LOOPBACK } from "../loopback.js";
-import { ACCESS_FILE, accessOf, type AccessOptions, signToken, writeAccess } from "./access.js";
+import {
+  ACCESS_FILE,
+  accessOf,
+  type AccessOptions,
+  signToken,
+  updateAccess,
+  writeAccess,
+} from "./access.js";
 import { newSecrets, type Secrets } from "./secrets.js";
 
 export interface DevServerOptions extends AccessOptions {
@@ -40,7 +47,10 @@ export interface DevServer {
   readonly backendToken: string;
   /** A JWT of the end user `demo:NAME`, valid for an hour. @throws DevError for an invalid name */
   tokenOf(name: string): Promise<string>;
-  /** The server applies them within a second. @throws DevError if they are invalid */
+  /**
+   * The server applies them within a second. An option that is left out stays as it is.
+   * @throws DevError if they are invalid
+   */
   setAccess(options: AccessOptions): void;
   close(): Promise<void>;
 }
@@ -75,7 +85,7 @@ export async function startDevServer(options: DevServerOptions = {}): Promise<De
       httpPort: server.adminPort as number,
       backendToken: secrets.backendToken,
       tokenOf: (name) => signToken(name, secrets),
-      setAccess: (changed) => void writeAccess(folder, accessOf(changed, secrets), secrets),
+      setAccess: (changed) => updateAccess(folder, changed, secrets),
       close: () => server.stop().finally(cleanUp),
     };
   } catch (error) {
