@@ -6,12 +6,11 @@
  * one write, and a server receives those of several clients at once.
  */
 
-// Not the global: if the fake timers of a test dropped the call, no connection would send again.
-import { setImmediate } from "node:timers";
-
 /** Requests of all connections, queued or in flight. */
 let requests = 0;
 let waiting: (() => void)[] = [];
+/** A test's fake timers can drop the call of `sendAll`, and no connection would send again. */
+let scheduledWith: typeof setImmediate | undefined;
 
 export function countRequest(change: 1 | -1): void {
   requests += change;
@@ -21,7 +20,10 @@ export function countRequest(change: 1 | -1): void {
 export function sendSoon(send: () => void): void {
   // A single request has no others to wait for.
   if (requests === 1) process.nextTick(send);
-  else if (waiting.push(send) === 1) setImmediate(sendAll);
+  else if (waiting.push(send) === 1 || scheduledWith !== setImmediate) {
+    scheduledWith = setImmediate;
+    setImmediate(sendAll);
+  }
 }
 
 function sendAll(): void {
