@@ -5,13 +5,13 @@ import type { Local, LocalEvent, RejectedChange } from "../api.js";
 import { type Failure, failureOf, foundationOf, type Outcome } from "../foundation/index.js";
 import { SyncedEvent } from "../synced-event.js";
 import { cancelAfterClose, compactAfterClose } from "./after-close.js";
-import { changeShown } from "./apply.js";
+import { changeShown, merge } from "./apply.js";
 import { Compactor, UPDATES_MIN } from "./compactor.js";
-import { type Edit, observeEdits } from "./edits.js";
+import { type Edit, observeEdits, takeOverHeld } from "./edits.js";
 import { Feed } from "./feed.js";
 import { GapFiller } from "./gap-filler.js";
 import { mergePending } from "./net-update.js";
-import { isReader } from "./reader.js";
+import { isReader, onPromotion } from "./reader.js";
 import { Reclaimer } from "./reclaimer.js";
 import { isDependent, retryRejected } from "./retry.js";
 import { Saver } from "./saver.js";
@@ -90,6 +90,8 @@ class Provider implements DocProvider {
   readonly #compactor: Compactor;
   readonly #reclaimer: Reclaimer;
   readonly #synced: SyncedEvent;
+  /** What Yjs or a reader's editor has changed by itself. It is stored with the next edit. */
+  readonly #held: Uint8Array[];
   readonly #listeners = new Set<(status: DocStatus) => void>();
   readonly #stops: (() => void)[] = [];
   #rejected: readonly RejectedChange[] = [];
@@ -109,6 +111,7 @@ class Provider implements DocProvider {
     this.#prefix = prefix;
     this.#doc = doc;
     this.#synced = new SyncedEvent(doc);
+    this.#held = takeOverHeld(doc);
     this.#updates = new Updates(prefix);
     this.#filler = new GapFiller(local, prefix, doc);
     this.#compactor = new Compactor(foundation, prefix, doc, this.#updates);
@@ -132,9 +135,11 @@ class Provider implements DocProvider {
     this.#stops.push(
       observeEdits(
         doc,
+        this.#held,
         () => isReader(foundation, prefix),
         (edit) => this.#edited(edit),
       ),
+      onPromotion(foundation, prefix, () => this.#saveHeld()),
       local.onEvent((event) => this.#heard(event)),
       () => this.#leaveWork(),
       () => this.#feed.stop(),
@@ -320,13 +325,21 @@ class Provider implements DocProvider {
     this.#saveMissing({ skipsLost: true });
   }
 
+  #saveHeld(): void {
+    if (this.#held.length > 0) this.#save(merge(this.#held.splice(0)));
+  }
+
   /** Stores what the copy lacks of the document. The filler adds the lost updates that it needs. */
   #saveMissing({ skipsLost }: { readonly skipsLost: boolean }): void {
     const state = Y.encodeStateAsUpdate(this.#doc);
+    const held = this.#held.map((value) => ({ value }));
     this.#saver.saveComputed(async (transaction) => {
       // If the copy has failed, the write reports that.
       const lost = skipsLost ? await lostOf(this.#local, this.#prefix).catch(() => []) : [];
       const skipped = updatesIn(this.#local, this.#prefix, lost);
+      const edits = await missingOf(transaction, this.#prefix, state, [...skipped, ...held]);
+      if (edits === undefined || held.length === 0) return edits;
+      // The edits may build on what is held.
       return missingOf(transaction, this.#prefix, state, skipped);
     });
   }

@@ -74,16 +74,16 @@ export async function storeAgain(
 /**
  * What the copy lacks of a document's state, or `undefined` for nothing.
  *
- * @param lost is left out, because a restore may have been meant to undo it
+ * @param skipped are left out. A restore may have been meant to undo the lost updates, for example
  */
 export async function missingOf(
   transaction: Transaction,
   prefix: string,
   state: Uint8Array,
-  lost: readonly SetAside<unknown>[],
+  skipped: readonly { readonly value: Uint8Array }[],
 ): Promise<Uint8Array | undefined> {
   const scratch = new Y.Doc({ gc: false });
-  const values = lost.map(({ value }) => value);
+  const values = skipped.map(({ value }) => value);
   await readUpdates(transaction, prefix, scratch);
   changeScratch(scratch, () => applyValues(scratch, values));
   let missing: Uint8Array | undefined;
