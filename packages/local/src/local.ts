@@ -46,13 +46,13 @@ import { lostVersions, pendingChange, rejectedChange } from "./query/set-aside.j
 import { randomId } from "./storage/database.js";
 import { Engine } from "./sync/engine.js";
 import { PendingChanges } from "./sync/pending.js";
-import { checkRuntime, platformOf } from "./sync/platform.js";
+import { checkRuntime, isVisiblePage, platformOf } from "./sync/platform.js";
 
 /** The size of a pull is limited, because the copy is held in memory. */
 const PULL_BYTES_MAX = 128 * 1024 * 1024;
 /**
- * No event tells a page that its server or its router is back, and its user is waiting. Firefox may
- * take another second to connect.
+ * No event tells a visible page that its server or its router is back, and its user is waiting.
+ * Firefox may take another second to connect.
  */
 const PAGE_RECONNECT_MS_MAX = 3_500;
 const OF_CONNECTIONS = ["servers", "cluster", "token", "tls", "timeoutMs", "afterReset"];
@@ -106,7 +106,7 @@ export async function openLocal<T>(options: Given<T>): Promise<Local> {
     moves,
     servers: network.servers,
     timeoutMs,
-    reconnectMsMax: "document" in globalThis ? PAGE_RECONNECT_MS_MAX : undefined,
+    reconnectMsMax: () => (isVisiblePage() ? PAGE_RECONNECT_MS_MAX : undefined),
     valueBytesMax,
     pullBytesMax: PULL_BYTES_MAX,
     canSignIn: typeof options.token === "function",

@@ -49,7 +49,7 @@ describe.runIf(FIREFOX.isInstalled)(`in ${FIREFOX.name}`, { timeout: 240_000 }, 
     const isUsual = `return opened.map((url) => url === "${usual}").at(-1);`;
     expect([await run(isUsual), await client.get("a/1")]).toEqual([false, "offline"]);
 
-    // A new page knows nothing of the failures.
+    // A new page knows nothing of the failures, so its first attempt times out.
     await reload();
     await sync();
     const read = `const client = await connect({ servers: "${server}", connectTimeoutMs: 30000 });

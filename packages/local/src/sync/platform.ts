@@ -31,6 +31,10 @@ function hasStrictDecoder(): boolean {
   }
 }
 
+export function isVisiblePage(): boolean {
+  return "document" in globalThis && document.visibilityState === "visible";
+}
+
 export function platformOf(network: Network): Platform {
   const clock = randomId().slice(0, 8);
   return {

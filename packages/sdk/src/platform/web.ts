@@ -1,7 +1,7 @@
 /** What `#platform` is in browsers and at the edge. `node.ts` describes the exports. */
 import type * as Ws from "ws";
 import { ConnectFailedError, InvalidOptionError } from "../api/errors.js";
-import { type Attempt, isFirefox, withDetours } from "../transport/firefox.js";
+import { type Attempt, isFirefox, linkWithDetour } from "../transport/firefox.js";
 import { linkOf } from "../transport/websocket.js";
 import type * as Node from "./node.js";
 
@@ -19,18 +19,16 @@ export const parseAddress: typeof Node.parseAddress = (text) => {
   });
 };
 
-export const transportFor: typeof Node.transportFor = async (addresses, tls) => {
+export const transportFor: typeof Node.transportFor = async (_addresses, tls) => {
   if (Object.values(tls ?? {}).some((pem) => pem !== undefined))
     throw new InvalidOptionError("This runtime cannot use the certificates in tls");
-  const inFirefox = isFirefox() ? addresses : [];
-  const detours = new Map(inFirefox.map(({ url = "" }) => [url, withDetours(url)]));
   return ({ url = "" }, opening, input) => {
     const open = (spelling: string): Attempt => {
       const socket = new WebSocket(spelling);
       return { socket, link: linkOf(socket, opening, input) };
     };
     try {
-      return detours.get(url)?.(open) ?? open(url).link;
+      return isFirefox() ? linkWithDetour(url, open) : open(url).link;
     } catch (cause) {
       const hint = "A page that is served over HTTPS needs wss://";
       throw new ConnectFailedError(`Cannot open ${url}: ${String(cause)}`, { cause, hint });

@@ -271,7 +271,7 @@ export class Connector {
     // An attempt that a busy server has left waiting was a pause in itself.
     const waitedMs = this.#dialling ? nowMs - this.#dialledAtMs : 0;
     const isUnreachable = failure.code === "VC_CONNECT_FAILED";
-    this.#backoff.fail(servers, waitedMs, isUnreachable ? config.reconnectMsMax : undefined);
+    this.#backoff.fail(servers, waitedMs, isUnreachable ? config.reconnectMsMax?.() : undefined);
     if (failure.detail === "banned" && failure.code === "VC_NOT_ALLOWED")
       this.#backoff.pause(BANNED_MS);
     this.#close(true);

@@ -8,7 +8,7 @@ export interface MachineConfig {
   /** How long a server may be silent. */
   readonly timeoutMs: number;
   /** The longest pause after servers could not be reached. By default, as after other failures. */
-  readonly reconnectMsMax?: number | undefined;
+  readonly reconnectMsMax?: () => number | undefined;
   readonly valueBytesMax: number;
   /** The most that one pull may hold. */
   readonly pullBytesMax: number;
