@@ -81,7 +81,9 @@ it("talks to servers without its dependencies, and loads only what a command nee
     code: 0,
     stdout: expect.stringContaining("update packed"),
   });
-  const read = await finished(start(["--require", REPORT, bin, "read", "packed"], env));
+  // On a machine where development mode has run, `vc` needs a hash to look for it.
+  const fresh = { ...env, XDG_STATE_HOME: join(dir, "state") };
+  const read = await finished(start(["--require", REPORT, bin, "read", "packed"], fresh));
   expect(read).toMatchObject({ code: 0, stdout: "blue\n" });
   const { files, ofNode } = JSON.parse(read.stderr.trimEnd().split("\n").at(-1) ?? "") as {
     files: string[];

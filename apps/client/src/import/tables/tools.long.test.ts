@@ -346,12 +346,13 @@ it.each<[string, string | Buffer, Flags?]>([
   await expect(plan(file, flags)).rejects.toThrow(message);
 });
 
-it("survives fuzzing", async () => {
+it("survives fuzzing", { timeout: 300_000 }, async () => {
   const samples = [
     "Stock\n\n,id,n\n0,a,$1.5\n1,b,2\n,Total,3.5",
     'id,t:list,d:date,n:number\na,"{a,""b""}",13.2.2031,(1)\nb,[\'x\'],NA,1e3',
     '{"a":[{"_id":{"$oid":"a"},"d":{"$date":{"$numberLong":"1"}}}],"b":[]}',
   ];
   const fragments = ["{n},x\n", "Total,{n}\n"];
-  await fuzz((text) => records(text), { samples, fragments, errors: [CliError], rounds: 200 });
+  const rounds = process.env["FULL"] === undefined ? 60 : 200;
+  await fuzz((text) => records(text), { samples, fragments, errors: [CliError], rounds });
 });

@@ -83,8 +83,9 @@ function bestOf(candidates: readonly Candidate[]): Candidate {
   const splitting = candidates.filter(({ cells }) => cells > 1);
   const [best, next] = splitting
     .filter(({ separator }) => separator !== BAR)
-    .sort((a, b) => b.fitting - a.fitting || b.cells - a.cells);
-  if (best && next?.fitting === best.fitting && next.cells === best.cells) {
+    .sort((a, b) => b.fitting - a.fitting || b.cells - a.cells || idColumns(b) - idColumns(a));
+  const isEven = best && next?.fitting === best.fitting && next.cells === best.cells;
+  if (isEven && idColumns(best) === idColumns(next)) {
     throw new UsageError(
       `Each row could be split at ${quoted(best.separator)} or ${quoted(next.separator)}.`,
       "Name the separator, as in:  --separator ';'",
@@ -94,6 +95,13 @@ function bestOf(candidates: readonly Candidate[]): Candidate {
   const splitsMost = ({ separator, below }: Candidate): boolean =>
     separator !== BAR && isMost(below, ({ content }) => content.length > 1);
   return best ?? splitting[0] ?? candidates.find(splitsMost) ?? (candidates[0] as Candidate);
+}
+
+/**
+ * Decides between two separators for an export, in which the name of a field may have the other.
+ */
+function idColumns({ header }: Candidate): number {
+  return header?.content.filter((name) => name === "id").length ?? 0;
 }
 
 /** How many rows are above the header. It is 0 unless the first row cannot be the header. */
