@@ -27,7 +27,7 @@ import { mergedVersions } from "./model/parts.js";
 import { checkQuery, ordered, type Query, readPage, select, unordered } from "./query.js";
 import { earlierChanges, isRecursion } from "./model/schema.js";
 import { checkId, readRecord, type Stored } from "./model/stored.js";
-import { type Table, tableOf } from "./model/table.js";
+import { type Table, tableOf, warnOfPlaceholder } from "./model/table.js";
 import type { Target } from "./write/target.js";
 import { update } from "./write/update.js";
 
@@ -54,6 +54,7 @@ export function collection(
   options: CollectionOptions<Fields>,
 ): object {
   const table = tableOf(store, prefix, options);
+  warnOfPlaceholder(table, prefix);
   // Before any change, because an earlier release may have made edits that need a rescue.
   table.foundation?.declareCollection(table.prefix, false);
   takeOverNotes(table);

@@ -37,7 +37,7 @@ export function checkQuery(table: Table, query: Query): void {
   const ofTools = { stopsAt: undefined, neverWrites: undefined };
   checkOptions(isPlainObject(query) ? { ...query, ...ofTools } : query, ...known);
   const { limit, id, after, orderBy, where } = query;
-  if (typeof (where ?? Boolean) !== "function")
+  if (where !== undefined && where !== null && typeof where !== "function")
     throw new InvalidOptionError("where must be a function, such as (todo) => !todo.done");
   if (limit !== undefined) checkCount(limit, "limit");
   for (const each of [id, after]) if (each !== undefined) checkId(each);

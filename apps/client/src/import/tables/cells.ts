@@ -17,7 +17,7 @@ export interface Conventions {
   readonly dateOrder: DateOrder | undefined;
 }
 
-/** What databases, notebooks and spreadsheets write for no value. In a text, it may be meant. */
+/** What databases, notebooks and spreadsheets write for no value. In a string, it may be meant. */
 export const MISSING: ReadonlySet<string> = new Set(
   String.raw`NA N/A n/a #N/A <NA> NaT None NULL \N`.split(" "),
 );

@@ -93,7 +93,7 @@ function losesUnits(plain: string): boolean {
   return BigInt(whole) !== BigInt(number);
 }
 
-/** Whether a text is a number with more digits than JavaScript keeps. */
+/** Whether a string is a number with more digits than JavaScript keeps. */
 export function losesDigits(text: string): boolean {
   if (text.length <= EXACT_DIGITS_MAX) return false;
   const plain = normalised(text, ".") ?? normalised(text, ",") ?? "";

@@ -45,7 +45,7 @@ export async function surveyOf(
   return { table, size, typeOf, column };
 }
 
-/** The types to suggest, the best first, and whether a text looks like each. */
+/** The types to suggest, the best first, and whether a cell looks like each. */
 const LOOKS: readonly (readonly [ColumnType, (text: string) => boolean])[] = [
   ["number", (text) => likelyType(text) === "number" || /^-?\d(?:\.\d+)?e[+-]\d\d$/.test(text)],
   ["boolean", (text) => likelyType(text) === "boolean" || text === "t" || text === "f"],

@@ -9,7 +9,7 @@ import { type Access, InvalidOptionError, LostError } from "@vclock/sdk";
 import { decode } from "../model/decode.js";
 import { tick } from "../model/form.js";
 import type { Stored } from "../model/stored.js";
-import { type Table, tableOf } from "../model/table.js";
+import { type Table, tableOf, warnOfPlaceholder } from "../model/table.js";
 import type { FollowOptions, RecordChange, RecordChanges } from "./api.js";
 import { type Batch, nextBatch } from "./batches.js";
 import { findAll, findEach, findIn, type Found } from "./find.js";
@@ -47,6 +47,7 @@ export function followRecords(
 ): RecordChanges<Fields> {
   const pattern = new Pattern(text);
   const table = tableOf(client, text, options, OWN_OPTIONS);
+  warnOfPlaceholder(table, text.replace("*", ""));
   if (table.local !== undefined) {
     const hint = "In an app, use the method subscribe of a collection.";
     throw new InvalidOptionError("followRecords needs a client, not a local copy", { hint });

@@ -79,9 +79,6 @@ export function tableOf(
     defaults,
     onInvalid: options.onInvalid ?? print,
   };
-  // `followRecords` takes a star.
-  const placeholder = placeholderIn(others.length > 0 ? prefix.replace("*", "") : prefix);
-  if (placeholder) warn(table, `${placeholder} is literal text, and stands for no other.`);
   for (const field of table.merge.keys())
     warnOfPath(table, "merge", field, "To merge a nested value, make it a field of the record.");
   for (const field of table.storedAs.keys())
@@ -89,6 +86,12 @@ export function tableOf(
   for (const id of defaults.keys())
     if (id.includes("*")) warn(table, `defaults applies only to the id "${id}": it is no pattern.`);
   return table;
+}
+
+/** @param literal the table's prefix, without any placeholder that the caller understands */
+export function warnOfPlaceholder(table: Table, literal: string): void {
+  const placeholder = placeholderIn(literal);
+  if (placeholder) warn(table, `${placeholder} is literal text, and stands for no other.`);
 }
 
 /** Options name the fields of a record, so `"meta.tags"` would do nothing without a word. */
