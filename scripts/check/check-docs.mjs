@@ -1,7 +1,7 @@
 // Checks the documents against the repository: links have a target, the source files, scripts and
 // scenarios that they name exist, decision 8 lists the dependencies, all of them and no others, and
-// SPEC.md and the checker's page know each of its rules. Links that programs print have a target
-// too.
+// the promises and the checker's page know each of its rules. Links that programs print have a
+// target too.
 import { existsSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { pathToFileURL } from "node:url";
@@ -10,7 +10,7 @@ import { listFiles, readJson, root, workspaceDirs } from "../lib.mjs";
 
 const dependenciesFile = "docs/internals/decisions/0008-dependencies.md";
 const rulesFile = "packages/checker/src/multi-value/rules.ts";
-const ruleFiles = ["SPEC.md", "docs/internals/packages/checker.md"];
+const ruleFiles = ["spec/promises.md", "docs/internals/packages/checker.md"];
 
 const ours = "https://github.com/vclock/vclock/blob/main/";
 

@@ -19,7 +19,7 @@ it.each([
   ["docs/start/install.md", "It is not on npm yet."],
   ["docs/operate/upgrades.md", "From 403efd15"],
   ["docs/internals/decisions/0001-first.md", "c742ba8 had no receipts."],
-  ["SPEC.md", words(2_000)],
+  ["spec/cluster.md", words(2_000)],
 ])("accepts %s", (file, markdown) => {
   expect(checkPage(file, markdown, manual)).toEqual([]);
 });

@@ -1,5 +1,5 @@
-// Checks that `npm test` has a story for each promise of SPEC.md. Without one, a change could break
-// a promise, and only the long run would notice.
+// Checks that `npm test` has a story for each promise of the specification. Without one, a change
+// could break a promise, and only the long run would notice.
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
@@ -7,6 +7,7 @@ import { pathToFileURL } from "node:url";
 import { root } from "../lib.mjs";
 import { LONG_ONLY } from "./schedule.mjs";
 
+const PROMISES = "spec/promises.md";
 const PROMISE_ROW = /^\| (P-\d+) /gm;
 const STORY_ROW = /^\| (P-[-P\d, ]+)\| `([^`\s]+\.test\.ts)` +\|$/gm;
 
@@ -22,7 +23,7 @@ export function checkPromises(spec, read) {
   const problems = [];
   for (const promise of new Set(Array.from(spec.matchAll(PROMISE_ROW), ([, name]) => name))) {
     if (!stories.some((story) => story.promise === promise))
-      problems.push(`SPEC.md: lists no quick story of ${promise}`);
+      problems.push(`${PROMISES}: lists no quick story of ${promise}`);
   }
   for (const { promise, file } of stories) {
     const title = new RegExp(String.raw`^ *(?:it|test|describe)\(".*\(${promise}\)"`, "m");
@@ -41,7 +42,7 @@ function isQuick(file) {
 function checkSpecification() {
   const read = (file) =>
     existsSync(join(root, file)) ? readFileSync(join(root, file), "utf8") : undefined;
-  const problems = checkPromises(readFileSync(join(root, "SPEC.md"), "utf8"), read);
+  const problems = checkPromises(readFileSync(join(root, PROMISES), "utf8"), read);
   for (const problem of problems) console.error(problem);
   process.exitCode = problems.length === 0 ? 0 : 1;
 }

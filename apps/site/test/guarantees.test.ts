@@ -15,10 +15,11 @@ const found = (text: string, pattern: RegExp): Set<string> => new Set(text.match
 it.each(["docs/reference/guarantees.md", "docs/reference/consistency.md", RELIABILITY])(
   "%s names rules that the specification has",
   (path) => {
-    const spec = read("SPEC.md");
+    const parts = readdirSync(join(root, "spec"));
+    const spec = parts.map((name) => read(`spec/${name}`)).join("\n");
     const codes = found(read(path), /\b[A-DFIPRST]-\d+\b/g);
     expect(codes.size).toBeGreaterThanOrEqual(5);
-    for (const code of codes) expect(spec).toMatch(new RegExp(`^(?:\\*\\*|\\| )${code}\\b`, "m"));
+    for (const code of codes) expect(spec).toMatch(new RegExp(`^(?:#+ |\\| )${code}\\b`, "m"));
   },
 );
 

@@ -1,10 +1,10 @@
-/** SPEC.md has the table of a transfer's states, and a diagram: both say what the code does. */
+/** SPEC.md R-4 has a table and a diagram of a transfer's states: both say what the code does. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
 import { TRANSITIONS, type TransferState } from "./transitions.js";
 
-const spec = readFileSync(join(import.meta.dirname, "../../../../../SPEC.md"), "utf8");
+const spec = readFileSync(join(import.meta.dirname, "../../../../../spec/cluster.md"), "utf8");
 
 /** Every transition that changes the state or may keep it, as `from event to`. */
 const inCode = Object.entries(TRANSITIONS).flatMap(([from, events]) =>
