@@ -38,7 +38,7 @@ import { heldChanges } from "./device/membership/holds.js";
 import { timeOf } from "./device/meta.js";
 import { notCounter } from "./device/outbox/check.js";
 import { allow, lease, PREFIXES_MAX, type PrefixState, unfollow } from "./device/prefixes.js";
-import type { Draft } from "./device/state.js";
+import type { StateChanges } from "./device/state.js";
 import { DeviceFoundation } from "./foundation/device-foundation.js";
 import { attachFoundation } from "./foundation/lookup.js";
 import { checkWithin } from "./foundation/writer.js";
@@ -244,18 +244,18 @@ export class LocalCopy implements Local {
   }
 
   async pending(): Promise<readonly PendingChange[]> {
-    const list = (draft: Draft): PendingChange[] => {
-      const held = heldChanges(draft);
-      const changes = this.#pending.list(draft);
-      return changes.map((change) => pendingChange(draft.meta, change, held.get(change.serial)));
+    const list = (delta: StateChanges): PendingChange[] => {
+      const held = heldChanges(delta);
+      const changes = this.#pending.list(delta);
+      return changes.map((change) => pendingChange(delta.meta, change, held.get(change.serial)));
     };
     await this.#foundation.stored();
     return this.#engine.run(list, "sync");
   }
 
   rejected(): Promise<readonly RejectedChange[]> {
-    const list = (draft: Draft): RejectedChange[] =>
-      draft.list("rejected").map((change) => rejectedChange(draft.meta, change));
+    const list = (delta: StateChanges): RejectedChange[] =>
+      delta.list("rejected").map((change) => rejectedChange(delta.meta, change));
     return this.#engine.run(list, "sync");
   }
 
@@ -265,11 +265,11 @@ export class LocalCopy implements Local {
 
   async resend(): Promise<number> {
     const isOther = this.status.error?.detail === "other-cluster";
-    const count = await this.#foundation.step((draft) => {
-      const nowMs = timeOf(draft.meta, this.#engine.platform.now().wallMs);
-      if (isOther) startOver(draft, nowMs);
-      resendFiles(draft);
-      return resend(draft, nowMs);
+    const count = await this.#foundation.step((delta) => {
+      const nowMs = timeOf(delta.meta, this.#engine.platform.now().wallMs);
+      if (isOther) startOver(delta, nowMs);
+      resendFiles(delta);
+      return resend(delta, nowMs);
     }, "edit");
     this.#engine.retry();
     return count;
@@ -285,7 +285,7 @@ export class LocalCopy implements Local {
 
   async follow(prefix: string): Promise<void> {
     const more = { followed: [checkCopied(prefix)], mayEvict: true };
-    const step = (draft: Draft): boolean => lease(draft, this.#engine.own, Date.now(), more);
+    const step = (delta: StateChanges): boolean => lease(delta, this.#engine.own, Date.now(), more);
     if (!(await this.#foundation.step(step, "edit"))) throw tooManyPrefixes();
     if (this.prefixes.get(prefix) === "denied") this.#engine.retry();
   }
@@ -293,16 +293,16 @@ export class LocalCopy implements Local {
   async unfollow(prefix: string): Promise<void> {
     const engine = this.#engine;
     checkPrefix(prefix);
-    await this.#foundation.step((draft) => {
+    await this.#foundation.step((delta) => {
       engine.own = engine.own.filter((each) => each !== prefix);
-      unfollow(draft, prefix);
+      unfollow(delta, prefix);
     }, "free");
   }
 
   async synced(options: { readonly signal?: AbortSignal | undefined } = {}): Promise<void> {
     checkOptions(options, "signal");
     const large = this.#large.due(this.#engine.state.meta, this.#engine.platform.now().nowMs);
-    if (large.length > 0) await this.#foundation.step((draft) => allow(draft, large), "sync");
+    if (large.length > 0) await this.#foundation.step((delta) => allow(delta, large), "sync");
     return this.#foundation.synced(options.signal);
   }
 
@@ -312,9 +312,9 @@ export class LocalCopy implements Local {
 
   async destroy(options: { readonly force?: boolean | undefined } = {}): Promise<void> {
     checkOptions(options, "force");
-    await this.#foundation.lastStep((draft) => {
-      const count = options.force === true ? 0 : countUnsaved(draft);
-      if (count === 0) return destroy(draft, randomId());
+    await this.#foundation.lastStep((delta) => {
+      const count = options.force === true ? 0 : countUnsaved(delta);
+      if (count === 0) return destroy(delta, randomId());
       const hint =
         "Wait for synced() and files.synced(), and check lost() and rejected(). Or pass { force: true }.";
       throw new BadRequestError(`Only this copy has ${count} of the user's changes`, {

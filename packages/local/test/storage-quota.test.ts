@@ -1,7 +1,7 @@
 /** The database over a storage with a quota. */
 import { expect, it } from "vitest";
 import { edit } from "../src/device/outbox/edit.js";
-import type { StoredVersion, Draft } from "../src/device/state.js";
+import type { StoredVersion, StateChanges } from "../src/device/state.js";
 import { Database } from "../src/storage/database.js";
 import {
   type DeviceStorage,
@@ -40,16 +40,16 @@ function device(quota: number) {
   return { limits, tab, stored };
 }
 
-const update = (key: string, bytes?: number) => (draft: Draft) =>
-  void edit(draft, [{ key, value: bytes === undefined ? undefined : value(bytes), atMs: 1 }]);
+const update = (key: string, bytes?: number) => (delta: StateChanges) =>
+  void edit(delta, [{ key, value: bytes === undefined ? undefined : value(bytes), atMs: 1 }]);
 
 /** Turns the changes of some keys into versions, as a sync does. */
-const confirm = (keys: readonly string[], bytes: number) => (draft: Draft) => {
+const confirm = (keys: readonly string[], bytes: number) => (delta: StateChanges) => {
   const versions = [
     { dot: { node: "s1", counter: 1 }, value: value(bytes) } as unknown as StoredVersion,
   ];
-  for (const key of keys) draft.setRow(key, { changes: [], versions });
-  draft.setMeta({ copied: ["a/"] });
+  for (const key of keys) delta.setRow(key, { changes: [], versions });
+  delta.setMeta({ copied: ["a/"] });
 };
 
 const keysOf = ({ state }: Database) => Array.from(state.rows, ([key]) => key);
@@ -143,9 +143,9 @@ it("a purge leaves nothing of removed rows in the storage, or in other tabs", as
   const [database, other] = [await tab(), await tab()];
   await database.run(confirm(["a/secret", "a/kept"], 10), "sync");
   await other.refresh();
-  await database.run((draft) => {
-    draft.setRow("a/secret", { versions: [] });
-    draft.purges = true;
+  await database.run((delta) => {
+    delta.setRow("a/secret", { versions: [] });
+    delta.purges = true;
   }, "free");
   expect((await stored()).includes("secret")).toBe(false);
   await other.refresh();

@@ -8,7 +8,7 @@ import type { Pair } from "./key-order.js";
 import type { FileJob, Meta } from "./meta.js";
 import { restored } from "./outbox/restore.js";
 import { reject, rejectUnsent } from "./outbox/outcome.js";
-import { type Draft, type Failure, groupsOf, isEdited, type Row } from "./state.js";
+import { type StateChanges, type Failure, groupsOf, isEdited, type Row } from "./state.js";
 import { dotsOf } from "./view.js";
 
 /** What may be missing. Each level includes the lower ones. Entries store these numbers. */
@@ -57,55 +57,55 @@ export function addLoss(damage: Damage | undefined, loss: Loss, meta: Meta): Dam
   };
 }
 
-export function recover(draft: Draft, { loss, push }: Damage): void {
-  narrowContexts(draft);
+export function recover(delta: StateChanges, { loss, push }: Damage): void {
+  narrowContexts(delta);
   // Without copied prefixes, contexts cover only what is shown, and the next pull compares all.
-  draft.setMeta({ copied: [], cuts: draft.meta.cuts + 1, syncedAtMs: undefined });
+  delta.setMeta({ copied: [], cuts: delta.meta.cuts + 1, syncedAtMs: undefined });
   if (loss >= Loss.steps) {
     // The push in flight may lack changes, so it cannot be repeated. But it may still arrive.
-    for (const change of draft.sent())
-      if (change.amount !== undefined) draft.setChange(change, { isRetry: true });
+    for (const change of delta.sent())
+      if (change.amount !== undefined) delta.setChange(change, { isRetry: true });
     // The receipt of any later push now makes the device check its changes, as in D-11.
-    const serial = lastSerial(draft);
-    draft.setMeta({ push: Math.min(push, draft.meta.push), flight: undefined, serial });
+    const serial = lastSerial(delta);
+    delta.setMeta({ push: Math.min(push, delta.meta.push), flight: undefined, serial });
   }
-  restored(draft);
-  for (const group of Array.from(groupsOf(draft.unsent())))
-    if (group.length < group[0].group[1]) reject(draft, group, INCOMPLETE);
-  if (loss >= Loss.members) holdSpaces(draft);
+  restored(delta);
+  for (const group of Array.from(groupsOf(delta.unsent())))
+    if (group.length < group[0].group[1]) reject(delta, group, INCOMPLETE);
+  if (loss >= Loss.members) holdSpaces(delta);
 }
 
 /**
  * A damaged copy cannot tell whether the servers were rolled back, and have issued dots again
  * (D-10). So its waiting changes keep only the dots of the versions that they were made over.
  */
-function narrowContexts(draft: Draft): void {
-  const { copied, node } = draft.meta;
-  for (const change of draft.list("changes")) {
+function narrowContexts(delta: StateChanges): void {
+  const { copied, node } = delta.meta;
+  for (const change of delta.list("changes")) {
     const { key, context } = change;
     if (!isWithin(copied, key)) continue;
-    const shown = draft.row(key).versions.flatMap(dotsOf);
+    const shown = delta.row(key).versions.flatMap(dotsOf);
     const dots = [...context.dots, ...shown.filter((dot) => context.covers(dot))];
     const local = context.cut.filter((each) => each === node);
-    draft.setChange(change, { context: CausalContext.of(local, dots) });
+    delta.setChange(change, { context: CausalContext.of(local, dots) });
   }
 }
 
 /** The meta may be older than the rows. */
-function lastSerial(draft: Draft): number {
-  let last = draft.meta.serial;
-  for (const key of draft.editedKeys()) {
-    const { changes, rejected, lost } = draft.row(key);
+function lastSerial(delta: StateChanges): number {
+  let last = delta.meta.serial;
+  for (const key of delta.editedKeys()) {
+    const { changes, rejected, lost } = delta.row(key);
     for (const { serial } of [...changes, ...rejected, ...lost]) last = Math.max(last, serial);
   }
   return last;
 }
 
 /** The lost change may have removed a member, who must not read what followed it. */
-function holdSpaces(draft: Draft): void {
+function holdSpaces(delta: StateChanges): void {
   const isData = (key: string): boolean =>
     spaceKeyOf(key) !== undefined && memberOf(key) === undefined;
-  rejectUnsent(draft, isData, INCOMPLETE);
+  rejectUnsent(delta, isData, INCOMPLETE);
   const bar = (job: FileJob): FileJob => (job.after.length > 0 ? { ...job, isBarred: true } : job);
-  draft.setMeta({ files: draft.meta.files.map(bar) });
+  delta.setMeta({ files: delta.meta.files.map(bar) });
 }

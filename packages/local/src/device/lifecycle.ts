@@ -7,42 +7,42 @@ import { bytesOf, excessOf } from "./outbox/check.js";
 import { repair } from "./outbox/restore.js";
 import { separateUnsent } from "./outbox/merged.js";
 import { reject } from "./outbox/outcome.js";
-import { type Draft, groupsOf, NO_ROW } from "./state.js";
+import { type StateChanges, groupsOf, NO_ROW } from "./state.js";
 
 const DESTROYED_MAX = 8;
 
 /** Upgrades the data of release 403efd15, and rejects changes that are too large to send. */
-export function open(draft: Draft, valueBytesMax: number): void {
-  const changes = draft.list("changes");
+export function open(delta: StateChanges, valueBytesMax: number): void {
+  const changes = delta.list("changes");
   const receipts = changes.flatMap(({ receipt }) => receipt ?? []);
-  const confirmed = CausalContext.of(draft.meta.confirmed, receipts).ceiling();
-  if (!confirmed.equals(draft.meta.confirmed)) draft.setMeta({ confirmed });
+  const confirmed = CausalContext.of(delta.meta.confirmed, receipts).ceiling();
+  if (!confirmed.equals(delta.meta.confirmed)) delta.setMeta({ confirmed });
   for (const group of groupsOf(changes)) {
     const [first] = group;
     if (first.amount !== undefined && first.id === undefined)
-      draft.setChange(first, { id: `${draft.meta.writer}.${first.serial}` });
+      delta.setChange(first, { id: `${delta.meta.writer}.${first.serial}` });
     const excess = excessOf(bytesOf(group), valueBytesMax);
     if (excess !== undefined && first.receipt === undefined)
-      reject(draft, group, failureOf(excess));
+      reject(delta, group, failureOf(excess));
   }
-  repair(draft);
-  separateUnsent(draft);
+  repair(delta);
+  separateUnsent(delta);
 }
 
 /** How many changes, versions and files of the user exist only on this device. */
-export function countUnsaved(draft: Draft): number {
-  const lost = lostOf(draft).filter(({ isOwn }) => isOwn);
-  const changes = draft.list("changes").filter(({ writeBack }) => writeBack?.by !== "bystander");
-  return [changes, draft.list("rejected"), lost, draft.meta.files].flat().length;
+export function countUnsaved(delta: StateChanges): number {
+  const lost = lostOf(delta).filter(({ isOwn }) => isOwn);
+  const changes = delta.list("changes").filter(({ writeBack }) => writeBack?.by !== "bystander");
+  return [changes, delta.list("rejected"), lost, delta.meta.files].flat().length;
 }
 
 /**
  * Replaces the copy with an empty one that names it, so that other tabs notice the destruction.
  * @param id random
  */
-export function destroy(draft: Draft, id: string): void {
-  const { destroyed, node } = draft.meta;
-  for (const key of draft.keys()) draft.setRow(key, NO_ROW);
-  draft.meta = { ...firstMeta(id), destroyed: [...destroyed, node].slice(-DESTROYED_MAX) };
-  draft.purges = true;
+export function destroy(delta: StateChanges, id: string): void {
+  const { destroyed, node } = delta.meta;
+  for (const key of delta.keys()) delta.setRow(key, NO_ROW);
+  delta.meta = { ...firstMeta(id), destroyed: [...destroyed, node].slice(-DESTROYED_MAX) };
+  delta.purges = true;
 }

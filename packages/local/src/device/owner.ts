@@ -1,7 +1,7 @@
 /** Whose changes a copy has, and under which name they may be sent. @see SPEC.md D-12 */
 import { claimsOf, Fingerprint } from "@vclock/protocol/internal";
 import type { Meta, Owner } from "./meta.js";
-import type { Draft, Lost, StoredVersion } from "./state.js";
+import type { StateChanges, Lost, StoredVersion } from "./state.js";
 
 /** The user of a connection without a token. */
 export const ANONYMOUS = "anonymous";
@@ -40,9 +40,9 @@ export function isOwnLoss({ owner }: Meta, { version, isSpare }: Lost): boolean 
 }
 
 /** Whether the outbox has a change up to this serial. */
-export function hasChanges(draft: Draft, serial: number = Infinity): boolean {
-  const [unsent] = draft.unsent();
-  return [unsent, draft.sent()[0]].some(
+export function hasChanges(delta: StateChanges, serial: number = Infinity): boolean {
+  const [unsent] = delta.unsent();
+  return [unsent, delta.sent()[0]].some(
     (change) => change !== undefined && change.serial <= serial,
   );
 }
@@ -51,28 +51,28 @@ export function hasChanges(draft: Draft, serial: number = Infinity): boolean {
  * The app has returned a token. Its user takes over the copy, unless another's changes are pending.
  * @param serial later changes were made by this user
  */
-export function signIn(draft: Draft, subject: string, serial: number): void {
-  const { owner } = draft.meta;
-  const isTaken = (owner.subject ?? owner.user) !== undefined && hasChanges(draft, serial);
+export function signIn(delta: StateChanges, subject: string, serial: number): void {
+  const { owner } = delta.meta;
+  const isTaken = (owner.subject ?? owner.user) !== undefined && hasChanges(delta, serial);
   if (owner.subject === subject || isTaken) return;
-  draft.setMeta({ owner: { subject, user: isOfJwt(subject) ? undefined : owner.user } });
+  delta.setMeta({ owner: { subject, user: isOfJwt(subject) ? undefined : owner.user } });
 }
 
 /** A server has accepted a user. */
-export function admitted(draft: Draft, user: Owner): void {
-  if (mayActFor(draft.meta.owner, user) || !hasChanges(draft)) draft.setMeta({ owner: user });
+export function admitted(delta: StateChanges, user: Owner): void {
+  if (mayActFor(delta.meta.owner, user) || !hasChanges(delta)) delta.setMeta({ owner: user });
 }
 
 /** Earlier releases name the user only in the versions that the device has written. */
-export function learnName(draft: Draft, { user = ANONYMOUS }: StoredVersion): void {
-  const { owner } = draft.meta;
+export function learnName(delta: StateChanges, { user = ANONYMOUS }: StoredVersion): void {
+  const { owner } = delta.meta;
   if (owner.subject !== undefined && user !== owner.user && user !== ANONYMOUS)
-    draft.setMeta({ owner: { ...owner, user } });
+    delta.setMeta({ owner: { ...owner, user } });
 }
 
 /** A server has refused a token. Unless it is a JWT, it no longer identifies the copy's owner. */
-export function turnedAway(draft: Draft, subject: string): void {
-  const { owner } = draft.meta;
+export function turnedAway(delta: StateChanges, subject: string): void {
+  const { owner } = delta.meta;
   if (owner.subject === subject && !isOfJwt(subject))
-    draft.setMeta({ owner: { user: owner.user } });
+    delta.setMeta({ owner: { user: owner.user } });
 }

@@ -4,7 +4,7 @@ import { barUploads } from "./files/jobs.js";
 import { holdOn, holdsOf } from "./membership/holds.js";
 import { type Meta, type Refused, wantedOf, union } from "./meta.js";
 import { rejectUnsent, settle } from "./outbox/outcome.js";
-import type { Draft, Failure } from "./state.js";
+import type { StateChanges, Failure } from "./state.js";
 
 /**
  * - `loading`: the copy does not have all of it yet.
@@ -56,7 +56,7 @@ export function isLeaseDue({ opened }: Meta, own: readonly string[], wallMs: num
  * @returns `false`, and changes nothing, if there would be too many
  */
 export function lease(
-  draft: Draft,
+  delta: StateChanges,
   own: readonly string[],
   wallMs: number,
   {
@@ -64,33 +64,33 @@ export function lease(
     mayEvict,
   }: { readonly followed?: readonly string[]; readonly mayEvict: boolean },
 ): boolean {
-  const followed = union(draft.meta.followed, more);
-  const others = draft.meta.opened.filter(({ prefix }) => !own.includes(prefix));
+  const followed = union(delta.meta.followed, more);
+  const others = delta.meta.opened.filter(({ prefix }) => !own.includes(prefix));
   const opened = [...own.map((prefix) => ({ prefix, atMs: wallMs })), ...others];
-  while (wantedOf({ ...draft.meta, followed, opened }).length > PREFIXES_MAX) {
+  while (wantedOf({ ...delta.meta, followed, opened }).length > PREFIXES_MAX) {
     if (!mayEvict || opened.length === own.length) return false;
     opened.pop();
   }
-  const refused = draft.meta.refused.filter(
+  const refused = delta.meta.refused.filter(
     ({ prefix, state }) => state === "denied" || !more.includes(prefix),
   );
-  want(draft, { followed, opened, refused });
+  want(delta, { followed, opened, refused });
   return true;
 }
 
 /** Drops a prefix. If another tab has it open, that tab leases it again. */
-export function unfollow(draft: Draft, prefix: string): void {
-  const followed = draft.meta.followed.filter((each) => each !== prefix);
-  want(draft, { followed, opened: draft.meta.opened.filter((each) => each.prefix !== prefix) });
+export function unfollow(delta: StateChanges, prefix: string): void {
+  const followed = delta.meta.followed.filter((each) => each !== prefix);
+  want(delta, { followed, opened: delta.meta.opened.filter((each) => each.prefix !== prefix) });
 }
 
 /**
  * Drops expired leases. Their age is measured at the previous sync, after which each open tab has
  * renewed its leases.
  */
-export function endLeases(draft: Draft, syncedAtMs: number): void {
-  const opened = draft.meta.opened.filter(({ atMs }) => atMs > syncedAtMs - LEASE_MS);
-  if (opened.length < draft.meta.opened.length) want(draft, { opened });
+export function endLeases(delta: StateChanges, syncedAtMs: number): void {
+  const opened = delta.meta.opened.filter(({ atMs }) => atMs > syncedAtMs - LEASE_MS);
+  if (opened.length < delta.meta.opened.length) want(delta, { opened });
 }
 
 /** Whether to ask the servers for a prefix that was too large again. */
@@ -99,64 +99,67 @@ export function isWorthRetrying({ state, atMs }: Refused, wallMs: number): boole
 }
 
 /** Sets a prefix aside. Its data stays, but falls behind. */
-export function refuse(draft: Draft, refusal: Refused): void {
-  const { refused, copied } = draft.meta;
+export function refuse(delta: StateChanges, refusal: Refused): void {
+  const { refused, copied } = delta.meta;
   const { prefix, state } = refusal;
   const earlier = refused.find((each) => each.prefix === prefix);
   const isKnown = earlier?.state === state && !refusal.isRevoked;
-  if (isKnown || !wantedOf(draft.meta).includes(prefix)) return;
-  draft.setMeta({
+  if (isKnown || !wantedOf(delta.meta).includes(prefix)) return;
+  delta.setMeta({
     refused: [...refused.filter((each) => each !== earlier), refusal],
     copied: copied.filter((each) => each !== prefix),
   });
-  settle(draft);
+  settle(delta);
 }
 
 /** Removes the data of a prefix that was denied to a signed-in user. */
-export function revoke(draft: Draft, prefix: string, error: Failure, wallMs: number): void {
-  const wasCopied = draft.meta.copied.includes(prefix);
+export function revoke(delta: StateChanges, prefix: string, error: Failure, wallMs: number): void {
+  const wasCopied = delta.meta.copied.includes(prefix);
   const denied = { prefix, state: "denied", atMs: wallMs } as const;
-  refuse(draft, denied);
-  const allowed = readableOf(draft.meta);
+  refuse(delta, denied);
+  const allowed = readableOf(delta.meta);
   const isRevoked = (key: string): boolean => key.startsWith(prefix) && !isWithin(allowed, key);
-  if (!(removeData(draft, isRevoked) || wasCopied)) return;
-  refuse(draft, { ...denied, isRevoked: true });
-  rejectUnsent(draft, isRevoked, error);
+  if (!(removeData(delta, isRevoked) || wasCopied)) return;
+  refuse(delta, { ...denied, isRevoked: true });
+  rejectUnsent(delta, isRevoked, error);
 }
 
 /** The servers allow these prefixes, or the device tries them again. */
-export function allow(draft: Draft, prefixes: readonly string[]): void {
-  const refused = draft.meta.refused.filter(({ prefix }) => !prefixes.includes(prefix));
-  if (refused.length < draft.meta.refused.length) draft.setMeta({ refused });
+export function allow(delta: StateChanges, prefixes: readonly string[]): void {
+  const refused = delta.meta.refused.filter(({ prefix }) => !prefixes.includes(prefix));
+  if (refused.length < delta.meta.refused.length) delta.setMeta({ refused });
 }
 
 function readableOf(meta: Meta): string[] {
   return wantedOf(meta).filter((prefix) => stateOf(meta, prefix) !== "denied");
 }
 
-function want(draft: Draft, fields: Partial<Pick<Meta, "followed" | "opened" | "refused">>): void {
-  const before = wantedOf(draft.meta);
-  draft.setMeta(fields);
-  const wanted = wantedOf(draft.meta);
+function want(
+  delta: StateChanges,
+  fields: Partial<Pick<Meta, "followed" | "opened" | "refused">>,
+): void {
+  const before = wantedOf(delta.meta);
+  delta.setMeta(fields);
+  const wanted = wantedOf(delta.meta);
   const dropped = before.filter((prefix) => !wanted.includes(prefix));
   if (dropped.length === 0) return;
-  draft.setMeta({
-    copied: draft.meta.copied.filter((prefix) => wanted.includes(prefix)),
-    refused: draft.meta.refused.filter(({ prefix }) => wanted.includes(prefix)),
+  delta.setMeta({
+    copied: delta.meta.copied.filter((prefix) => wanted.includes(prefix)),
+    refused: delta.meta.refused.filter(({ prefix }) => wanted.includes(prefix)),
   });
   const isDropped = (key: string): boolean => isWithin(dropped, key) && !isWithin(wanted, key);
-  rejectHeld(draft, isDropped);
-  removeData(draft, isDropped);
-  settle(draft);
+  rejectHeld(delta, isDropped);
+  removeData(delta, isDropped);
+  settle(delta);
 }
 
 /** Without the members of a space, the device would never learn that its hold is over (A-11). */
-function rejectHeld(draft: Draft, isDropped: (key: string) => boolean): void {
-  const holds = holdsOf(draft);
+function rejectHeld(delta: StateChanges, isDropped: (key: string) => boolean): void {
+  const holds = holdsOf(delta);
   for (const [space, hold] of holds) {
     if (!isDropped(space + MEMBERS)) continue;
-    rejectUnsent(draft, (key) => holdOn(holds, key) === hold, hold);
-    barUploads(draft, ({ file }) => holdOn(holds, file.key) === hold);
+    rejectUnsent(delta, (key) => holdOn(holds, key) === hold, hold);
+    barUploads(delta, ({ file }) => holdOn(holds, file.key) === hold);
   }
 }
 
@@ -164,18 +167,18 @@ function rejectHeld(draft: Draft, isDropped: (key: string) => boolean): void {
  * Removes the data of some keys, except the user's own changes and lost versions.
  * @returns whether there was any data
  */
-function removeData(draft: Draft, isMeant: (key: string) => boolean): boolean {
-  const { owner, cuts } = draft.meta;
+function removeData(delta: StateChanges, isMeant: (key: string) => boolean): boolean {
+  const { owner, cuts } = delta.meta;
   let isAny = false;
-  for (const key of draft.keys()) {
-    const { versions, lost: all } = draft.row(key);
+  for (const key of delta.keys()) {
+    const { versions, lost: all } = delta.row(key);
     const own = all.filter(({ version, isSpare }) => !isSpare && version.user === owner.user);
     const lost = isMembership(key) ? [] : own;
     if (!isMeant(key) || (versions.length === 0 && lost.length === all.length)) continue;
-    draft.setRow(key, { versions: [], lost });
+    delta.setRow(key, { versions: [], lost });
     isAny = true;
   }
-  if (isAny) draft.setMeta({ cuts: cuts + 1 });
-  draft.purges ||= isAny;
+  if (isAny) delta.setMeta({ cuts: cuts + 1 });
+  delta.purges ||= isAny;
   return isAny;
 }

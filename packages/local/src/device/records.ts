@@ -5,7 +5,7 @@ import { decodeVersion } from "@vclock/sdk";
 import type { Dot } from "@vclock/clock";
 import { groupBy } from "./group-by.js";
 import type { Meta } from "./meta.js";
-import type { Draft, StoredVersion } from "./state.js";
+import type { StateChanges, StoredVersion } from "./state.js";
 
 /** Beyond this many, the oldest is forgotten until the app uses it again. */
 const COLLECTIONS_MAX = 1_024;
@@ -21,10 +21,10 @@ export function needsDeclaring(
   return (isEdited || collections.length < FEW_COLLECTIONS) && !collections.includes(prefix);
 }
 
-export function declareCollection(draft: Draft, prefix: string, isEdited: boolean): void {
-  const { collections = [] } = draft.meta;
-  if (needsDeclaring(draft.meta, prefix, isEdited))
-    draft.setMeta({ collections: [...collections, prefix].slice(-COLLECTIONS_MAX) });
+export function declareCollection(delta: StateChanges, prefix: string, isEdited: boolean): void {
+  const { collections = [] } = delta.meta;
+  if (needsDeclaring(delta.meta, prefix, isEdited))
+    delta.setMeta({ collections: [...collections, prefix].slice(-COLLECTIONS_MAX) });
 }
 
 /** Returns a function that gives the head of a key's record, if the key is in a collection. */
@@ -43,17 +43,17 @@ export function headFinder({ collections }: Meta): (key: string) => string | und
 }
 
 /**
- * Returns a function that lists the keys of a record, including those that the draft has emptied.
- * It misses the keys that the draft adds after its first call.
+ * Returns a function that lists the keys of a record, including those that the delta has emptied.
+ * It misses the keys that the delta adds after its first call.
  */
-export function keyFinder(draft: Draft): (head: string) => string[] {
-  const headOf = headFinder(draft.meta);
-  let drafted: Map<string | undefined, string[]> | undefined;
+export function keyFinder(delta: StateChanges): (head: string) => string[] {
+  const headOf = headFinder(delta.meta);
+  let changed: Map<string | undefined, string[]> | undefined;
   return (head) => {
-    drafted ??= groupBy(draft.rows.keys(), headOf);
-    const stored = Array.from(draft.base.rows.range({ prefix: head }), ([key]) => key);
+    changed ??= groupBy(delta.rows.keys(), headOf);
+    const stored = Array.from(delta.base.rows.range({ prefix: head }), ([key]) => key);
     const own = stored.filter((key) => headOf(key) === head);
-    return [...new Set([head, ...own, ...(drafted.get(head) ?? [])])];
+    return [...new Set([head, ...own, ...(changed.get(head) ?? [])])];
   };
 }
 

@@ -1,9 +1,9 @@
 /**
  * All that a device stores: a causally closed cut of its prefixes, and an outbox of changes.
  *
- * The files of this folder are a pure state machine. Each step takes a {@link Draft} and changes
- * it. The caller stores the draft before it shows or sends anything that depends on it. `machine/`
- * decides when to run the steps of the sync.
+ * The files of this folder are a pure state machine. Each step writes to a {@link StateChanges},
+ * its `delta`. The caller stores the delta before it shows or sends anything that depends on it.
+ * `machine/` decides when to run the steps of the sync.
  *
  * @see SPEC.md D-1 to D-15
  */
@@ -236,8 +236,8 @@ export interface Source {
   readonly state: State;
 }
 
-/** A state with changes that are not stored yet. */
-export class Draft implements Patch {
+/** What a step has changed, and is not stored yet. Reads see the state with these changes. */
+export class StateChanges implements Patch {
   meta: Meta;
   readonly rows: Map<string, Row> = new Map();
   /** Whether its entry should replace all earlier ones, so that removed data leaves the storage. */

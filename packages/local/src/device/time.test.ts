@@ -4,7 +4,7 @@ import { firstMeta } from "./meta.js";
 import { type Asked, Calls } from "./outbox/calls.js";
 import { adopt } from "./outbox/restore.js";
 import { edit } from "./outbox/edit.js";
-import { Draft, State } from "./state.js";
+import { StateChanges, State } from "./state.js";
 import { addMark, correctTime, lastMarkOf } from "./time.js";
 
 const HOUR_MS = 3_600_000;
@@ -18,18 +18,18 @@ function deviceOf() {
     nowMs: hours.now * HOUR_MS,
     wallMs: (hours.now + hours.ahead) * HOUR_MS,
   });
-  const run = (step: (draft: Draft) => unknown): void => {
-    const draft = new Draft(state);
-    step(draft);
-    state.apply(draft);
+  const run = (step: (delta: StateChanges) => unknown): void => {
+    const delta = new StateChanges(state);
+    step(delta);
+    state.apply(delta);
   };
   const calls = new Calls("opening", now);
   const write = (asked: Asked): void =>
-    run((draft) => calls.apply(draft, calls.begin(state, [asked]), () => {}));
+    run((delta) => calls.apply(delta, calls.begin(state, [asked]), () => {}));
   /** @returns the hours at which each change was made, and expires */
   const sync = (): number[][] => {
-    run((draft) => correctTime(draft, { ...now(), timeMs: hours.now * HOUR_MS, tookMs: 0 }));
-    const changes = new Draft(state).list("changes");
+    run((delta) => correctTime(delta, { ...now(), timeMs: hours.now * HOUR_MS, tookMs: 0 }));
+    const changes = new StateChanges(state).list("changes");
     return changes.map(({ atMs, expiresAtMs = 0 }) => [atMs / HOUR_MS, expiresAtMs / HOUR_MS]);
   };
   sync();
@@ -51,15 +51,15 @@ it("a change that is adopted after an eviction is corrected too", () => {
   evicted.write({ key: "a", ttlMs: HOUR_MS });
   const { hours, run, sync } = deviceOf();
   hours.ahead = -2;
-  run((draft) => adopt(draft, evicted.state));
+  run((delta) => adopt(delta, evicted.state));
   expect(sync()).toEqual([[100, 101]]);
 });
 
 it("a change of an earlier release gets an early time and a long TTL", () => {
   const { hours, run, sync } = deviceOf();
-  run((draft) => {
-    edit(draft, [{ key: "a", atMs: 103 * HOUR_MS, expiresAtMs: 104 * HOUR_MS }]);
-    for (const change of draft.list("changes")) draft.setChange(change, { replaces: undefined });
+  run((delta) => {
+    edit(delta, [{ key: "a", atMs: 103 * HOUR_MS, expiresAtMs: 104 * HOUR_MS }]);
+    for (const change of delta.list("changes")) delta.setChange(change, { replaces: undefined });
   });
   hours.now = 110;
   hours.ahead = -2;
@@ -68,9 +68,9 @@ it("a change of an earlier release gets an early time and a long TTL", () => {
 
 it("marks have a limit, and end with a contact, even one of an earlier release", () => {
   const { state, now, run, sync } = deviceOf();
-  for (let count = 0; count < 40; count++) run((draft) => addMark(draft, now()));
+  for (let count = 0; count < 40; count++) run((delta) => addMark(delta, now()));
   expect(state.meta.marks).toHaveLength(32);
-  run((draft) => draft.setMeta({ time: { offsetMs: 0, atMs: 101 * HOUR_MS, serial: 1 } }));
+  run((delta) => delta.setMeta({ time: { offsetMs: 0, atMs: 101 * HOUR_MS, serial: 1 } }));
   expect(lastMarkOf(state.meta, "tab")).toBeUndefined();
   sync();
   expect(state.meta.marks).toEqual([]);

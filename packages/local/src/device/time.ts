@@ -1,6 +1,12 @@
 /** Corrects the device's clock by the servers' time. @see SPEC.md D-13 */
 import type { Mark, Meta, Moment, Time } from "./meta.js";
-import { bySerial, type Change, type StoredVersion, type Draft, type State } from "./state.js";
+import {
+  bySerial,
+  type Change,
+  type StoredVersion,
+  type StateChanges,
+  type State,
+} from "./state.js";
 import { type Contact, type Estimate, estimate, isSteady, TOLERANCE_MS } from "./timeline.js";
 
 const MARKS_MAX = 32;
@@ -21,52 +27,52 @@ export function offsetAfter({ time }: Meta, { timeMs, wallMs, tookMs }: Reading)
 }
 
 /** Takes the offset of a reading, and corrects what the device has timed by a wrong clock. */
-export function correctTime(draft: Draft, reading: Reading): void {
-  const { time: last, serial, marks = [] } = draft.meta;
+export function correctTime(delta: StateChanges, reading: Reading): void {
+  const { time: last, serial, marks = [] } = delta.meta;
   const { clock, nowMs, wallMs } = reading;
-  const offsetMs = offsetAfter(draft.meta, reading);
+  const offsetMs = offsetAfter(delta.meta, reading);
   const time = { offsetMs, atMs: wallMs + offsetMs, serial, clock, nowMs };
-  correctChanges(draft, contactOf(time));
-  draft.setMeta(marks.length > 0 ? { time, marks: [] } : { time });
+  correctChanges(delta, contactOf(time));
+  delta.setMeta(marks.length > 0 ? { time, marks: [] } : { time });
   // Until the first reading, the TTLs of the cut were timed by the device's clock, too.
-  for (const key of last === undefined && offsetMs !== 0 ? draft.keys() : []) {
-    const { versions } = draft.row(key);
+  for (const key of last === undefined && offsetMs !== 0 ? delta.keys() : []) {
+    const { versions } = delta.row(key);
     if (versions.some((each) => each.expiresAtMs))
-      draft.setRow(key, { versions: versions.map((each) => moved(each, offsetMs)) });
+      delta.setRow(key, { versions: versions.map((each) => moved(each, offsetMs)) });
   }
 }
 
 /** Corrects the times of the changes that were made since the last contact. */
-function correctChanges(draft: Draft, contact: Contact): void {
-  const { time: last, serial } = draft.meta;
+function correctChanges(delta: StateChanges, contact: Contact): void {
+  const { time: last, serial } = delta.meta;
   const checked = last?.serial ?? 0;
   if (serial <= checked) return;
   const events: { serial: number; moment: Moment; change?: Change }[] = [];
-  for (const change of [...draft.sent(), ...draft.unsent(checked + 1)]) {
+  for (const change of [...delta.sent(), ...delta.unsent(checked + 1)]) {
     const { made, atMs, wasSent, replaces } = change;
     // A change that the device itself has made, or made again, has its time from elsewhere.
     const isDerived = made === undefined && (wasSent || replaces !== undefined);
     if (change.serial <= checked || isDerived) continue;
     const moment = made ?? { wallMs: atMs - (last?.offsetMs ?? 0) };
-    if (made?.isAdopted) retime(draft, change, estimate(undefined, [made], contact)[0] as Estimate);
+    if (made?.isAdopted) retime(delta, change, estimate(undefined, [made], contact)[0] as Estimate);
     else events.push({ serial: change.serial, moment, change });
   }
   // The sort is stable, so a mark comes after the change whose serial it has.
-  for (const mark of marksOf(draft.meta)) events.push({ serial: mark.serial, moment: mark });
+  for (const mark of marksOf(delta.meta)) events.push({ serial: mark.serial, moment: mark });
   events.sort(bySerial);
   const moments = events.map(({ moment }) => moment);
   const estimates = estimate(last && contactOf(last), moments, contact);
   for (const [at, { change }] of events.entries())
-    if (change !== undefined) retime(draft, change, estimates[at] as Estimate);
+    if (change !== undefined) retime(delta, change, estimates[at] as Estimate);
 }
 
-function retime(draft: Draft, change: Change, { earlyMs, lateMs }: Estimate): void {
+function retime(delta: StateChanges, change: Change, { earlyMs, lateMs }: Estimate): void {
   const shiftTo = (atMs: number): number =>
     Math.abs(atMs - change.atMs) > TOLERANCE_MS ? Math.round(atMs - change.atMs) : 0;
   const atMs = change.atMs + shiftTo(earlyMs);
   const { expiresAtMs } = moved(change, shiftTo(lateMs));
   if (atMs !== change.atMs || expiresAtMs !== change.expiresAtMs)
-    draft.setChange(change, { atMs, expiresAtMs });
+    delta.setChange(change, { atMs, expiresAtMs });
 }
 
 function contactOf(time: Time): Contact & Time {
@@ -78,12 +84,12 @@ function marksOf({ marks = [], time }: Meta): Mark[] {
   return marks.filter(({ contactMs }) => contactMs === (time?.atMs ?? 0));
 }
 
-export function addMark(draft: Draft, now: Moment): void {
-  const { serial, time } = draft.meta;
-  const marks = [...marksOf(draft.meta), { ...now, serial, contactMs: time?.atMs ?? 0 }];
+export function addMark(delta: StateChanges, now: Moment): void {
+  const { serial, time } = delta.meta;
+  const marks = [...marksOf(delta.meta), { ...now, serial, contactMs: time?.atMs ?? 0 }];
   // Fewer marks only widen the bounds. Those near a contact say the most.
   if (marks.length > MARKS_MAX) marks.splice(MARKS_MAX / 2, 1);
-  draft.setMeta({ marks });
+  delta.setMeta({ marks });
 }
 
 /** The last mark or contact that has this monotonic clock. */

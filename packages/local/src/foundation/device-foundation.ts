@@ -14,7 +14,7 @@ import { fitsOneRequest } from "../device/outbox/check.js";
 import { cancelDelete, withdraw } from "../device/outbox/discard.js";
 import { type Undone, undoneIn } from "../device/outbox/traces.js";
 import { declareCollection, needsDeclaring } from "../device/records.js";
-import type { Draft } from "../device/state.js";
+import type { StateChanges } from "../device/state.js";
 import { versionsOf } from "../device/view.js";
 import { type Page, Reader } from "../query/reader.js";
 import type { StepKind } from "../storage/database.js";
@@ -151,33 +151,33 @@ export class DeviceFoundation implements Foundation {
   }
 
   async withdraw(ids: readonly number[]): Promise<boolean> {
-    const areGone = await this.step((draft) => withdraw(draft, ids), "free");
+    const areGone = await this.step((delta) => withdraw(delta, ids), "free");
     this.engine.madeRoom();
     return areGone;
   }
 
   async resend(ids: readonly number[]): Promise<void> {
     const wanted = new Set(ids);
-    await this.step((draft) => {
-      const chosen = lostOf(draft).filter(({ serial }) => wanted.has(serial));
-      resendVersions(draft, chosen, timeOf(draft.meta, this.now().wallMs));
+    await this.step((delta) => {
+      const chosen = lostOf(delta).filter(({ serial }) => wanted.has(serial));
+      resendVersions(delta, chosen, timeOf(delta.meta, this.now().wallMs));
     }, "edit");
   }
 
   async lostRoles(space: string): Promise<readonly LostRole[]> {
     await this.stored();
-    return this.engine.run((draft) => lostRolesOf(draft, space), "sync");
+    return this.engine.run((delta) => lostRolesOf(delta, space), "sync");
   }
 
   declareCollection(prefix: string, isEdited: boolean): void {
     if (!needsDeclaring(this.engine.state.meta, prefix, isEdited)) return;
     // If this fails, so does the next change, which reports the error.
-    this.engine.run((draft) => declareCollection(draft, prefix, isEdited), "sync").catch(failureOf);
+    this.engine.run((delta) => declareCollection(delta, prefix, isEdited), "sync").catch(failureOf);
   }
 
   rescue(head: string): Promise<void> {
-    const step = (draft: Draft): void =>
-      rescueAsBystander(draft, head, timeOf(draft.meta, this.now().wallMs));
+    const step = (delta: StateChanges): void =>
+      rescueAsBystander(delta, head, timeOf(delta.meta, this.now().wallMs));
     return this.step(step, "edit");
   }
 
@@ -219,12 +219,12 @@ export class DeviceFoundation implements Foundation {
   }
 
   /** Runs a step of the state machine as a transaction. */
-  step<R>(step: (draft: Draft) => R, kind: StepKind): Promise<R> {
+  step<R>(step: (delta: StateChanges) => R, kind: StepKind): Promise<R> {
     return this.#queue.run((turn) => this.#writer.step(turn, step, kind));
   }
 
   /** Like `step`, but also waits for the transactions that have stepped aside. */
-  lastStep<R>(step: (draft: Draft) => R, kind: StepKind): Promise<R> {
+  lastStep<R>(step: (delta: StateChanges) => R, kind: StepKind): Promise<R> {
     return this.#queue.run((turn) => this.#writer.step(turn, step, kind), this.#queue.scope);
   }
 
@@ -263,7 +263,7 @@ export class DeviceFoundation implements Foundation {
       },
       write: (writes, options) => this.#writer.write(turn, [writes], options),
       writeAll: (sequences, options) => this.#writer.write(turn, sequences.flat(), options),
-      cancelDelete: (head) => this.#writer.step(turn, (draft) => cancelDelete(draft, head), "free"),
+      cancelDelete: (head) => this.#writer.step(turn, (delta) => cancelDelete(delta, head), "free"),
       stepAside: turn.stepAside,
     };
   }

@@ -22,7 +22,7 @@ import { checksOf } from "../device/files/tasks.js";
 import { type Meta, sessionOf, wantedOf } from "../device/meta.js";
 import { movedKey } from "../device/outbox/move.js";
 import { subjectOf } from "../device/owner.js";
-import { Draft } from "../device/state.js";
+import { StateChanges } from "../device/state.js";
 import { fileStorageOf } from "../storage/file-storages.js";
 import type { Engine } from "../sync/engine.js";
 import { DeviceFileWorker } from "./file-worker.js";
@@ -80,7 +80,7 @@ export class DeviceFileQueue implements FileQueue {
   }
 
   pending(): readonly PendingJob[] {
-    return pendingOf(new Draft(this.#engine.state));
+    return pendingOf(new StateChanges(this.#engine.state));
   }
 
   isFollowed(key: string): boolean {
@@ -120,15 +120,15 @@ export class DeviceFileQueue implements FileQueue {
 
   add(type: FileJob["type"], file: FileJob["file"], subject: string | undefined): Promise<void> {
     const kind = type === "delete" ? "free" : "edit";
-    return this.#step((draft) => add(draft, type, file, subject), kind);
+    return this.#step((delta) => add(delta, type, file, subject), kind);
   }
 
   retry(file: FileJob["file"]): Promise<void> {
-    return this.#step((draft) => retry(draft, file), "edit");
+    return this.#step((delta) => retry(delta, file), "edit");
   }
 
   discard(file: FileJob["file"]): Promise<boolean> {
-    return this.#step((draft) => discard(draft, file, this.#engine.platform.now().wallMs), "free");
+    return this.#step((delta) => discard(delta, file, this.#engine.platform.now().wallMs), "free");
   }
 
   work(perform: PerformTask): FileWorker {

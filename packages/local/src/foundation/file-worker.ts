@@ -9,7 +9,7 @@ import { finish, progressed, releasing, tasksOf } from "../device/files/tasks.js
 import { endTurn, renewTurn, takeTurn, TURN_MS, turnLeftMs } from "../device/files/turn.js";
 import { idFrom } from "../device/machine/core.js";
 import type { Now } from "../device/machine/io.js";
-import { Draft } from "../device/state.js";
+import { StateChanges } from "../device/state.js";
 import type { Engine } from "../sync/engine.js";
 import type { Attempt, FileTask, FileWorker, PerformTask, TaskResult } from "./files.js";
 
@@ -50,7 +50,7 @@ export class DeviceFileWorker implements FileWorker {
     const { platform, closed, options, database } = this.#engine;
     if (closed.aborted || options.servers === 0) return;
     if (this.#isBusy) {
-      const tasks = this.#toStart(new Draft(this.#engine.state), [...this.#running.keys()]);
+      const tasks = this.#toStart(new StateChanges(this.#engine.state), [...this.#running.keys()]);
       if (tasks.length > 0) this.#wake();
       return;
     }
@@ -70,15 +70,17 @@ export class DeviceFileWorker implements FileWorker {
     return this.#engine.platform.now();
   }
 
-  #tasks(draft: Draft): FileTask[] {
+  #tasks(delta: StateChanges): FileTask[] {
     const isOutboxAtQuota = this.#engine.monitor.status.error?.detail === "quota";
-    return tasksOf(draft, this.#now.wallMs, isOutboxAtQuota);
+    return tasksOf(delta, this.#now.wallMs, isOutboxAtQuota);
   }
 
   #waitMs(): number {
     const { state } = this.#engine;
     const { nowMs, wallMs } = this.#now;
-    const tasks = this.#tasks(new Draft(state)).map((task) => this.#schedule.dueAtMs(task) - nowMs);
+    const tasks = this.#tasks(new StateChanges(state)).map(
+      (task) => this.#schedule.dueAtMs(task) - nowMs,
+    );
     const sweeps = sweepsOf(state.meta).map((sweep) => sweepLeftMs(state.meta, sweep, wallMs));
     const nextMs = Math.min(...tasks, ...sweeps.filter((leftMs) => leftMs > 0));
     return Math.max(nextMs, turnLeftMs(state.meta, this.#tab, wallMs));
@@ -101,7 +103,7 @@ export class DeviceFileWorker implements FileWorker {
     const woken = new Promise<void>((resolve) => (this.#wake = resolve));
     const running = [...this.#running.keys()];
     const tasks = await this.#engine
-      .run((draft) => this.#next(draft, running), "sync")
+      .run((delta) => this.#next(delta, running), "sync")
       .catch((error: unknown) => this.#failed(error));
     if (tasks === undefined || running.length + tasks.length === 0) {
       await Promise.all(this.#running.values());
@@ -113,21 +115,21 @@ export class DeviceFileWorker implements FileWorker {
   }
 
   /** @returns `undefined` without the turn */
-  #next(draft: Draft, running: readonly FileTask[]): FileTask[] | undefined {
+  #next(delta: StateChanges, running: readonly FileTask[]): FileTask[] | undefined {
     const { wallMs } = this.#now;
-    const tasks = this.#toStart(draft, running);
+    const tasks = this.#toStart(delta, running);
     if (tasks.length === 0) {
-      if (running.length === 0) endTurn(draft, this.#tab);
+      if (running.length === 0) endTurn(delta, this.#tab);
       return tasks;
     }
     // A new turn would let the attempts of a lost one store their steps.
     const claim = running.length === 0 ? takeTurn : renewTurn;
-    return claim(draft, this.#tab, wallMs) ? tasks : undefined;
+    return claim(delta, this.#tab, wallMs) ? tasks : undefined;
   }
 
-  #toStart(draft: Draft, running: readonly FileTask[]): FileTask[] {
+  #toStart(delta: StateChanges, running: readonly FileTask[]): FileTask[] {
     const { nowMs } = this.#now;
-    const due = this.#tasks(draft).filter((task) => this.#schedule.dueAtMs(task) <= nowMs);
+    const due = this.#tasks(delta).filter((task) => this.#schedule.dueAtMs(task) <= nowMs);
     return tasksToStart(due, running, !this.#schedule.isFailing);
   }
 
@@ -155,9 +157,9 @@ export class DeviceFileWorker implements FileWorker {
   }
 
   /** Runs a step, unless the tab has lost its turn. */
-  #inTurn<R>(step: (draft: Draft) => R): Promise<R | false> {
-    const guarded = (draft: Draft): R | false =>
-      renewTurn(draft, this.#tab, this.#now.wallMs) && step(draft);
+  #inTurn<R>(step: (delta: StateChanges) => R): Promise<R | false> {
+    const guarded = (delta: StateChanges): R | false =>
+      renewTurn(delta, this.#tab, this.#now.wallMs) && step(delta);
     return this.#engine.run(guarded, "sync");
   }
 
@@ -173,9 +175,9 @@ export class DeviceFileWorker implements FileWorker {
           chunks++;
           this.#schedule.isFailing = false;
         }
-        return this.#inTurn((draft) => progressed(draft, job, sentBytes, resets));
+        return this.#inTurn((delta) => progressed(delta, job, sentBytes, resets));
       },
-      releasing: (job) => this.#inTurn((draft) => releasing(draft, job)),
+      releasing: (job) => this.#inTurn((delta) => releasing(delta, job)),
     };
     const result = await this.#perform(task, attempt).catch((error: unknown): TaskResult => ({
       type: "error",
@@ -183,6 +185,6 @@ export class DeviceFileWorker implements FileWorker {
     }));
     const { nowMs } = this.#now;
     this.#schedule.ended(task, result, { chunks, tookMs: nowMs - startMs }, nowMs);
-    await this.#inTurn((draft) => finish(draft, task, result, this.#now.wallMs));
+    await this.#inTurn((delta) => finish(delta, task, result, this.#now.wallMs));
   }
 }

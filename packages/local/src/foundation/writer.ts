@@ -9,7 +9,7 @@ import type { Meta } from "../device/meta.js";
 import { type Asked, type Call, Calls } from "../device/outbox/calls.js";
 import { checkEdits } from "../device/outbox/check.js";
 import { Tracker } from "../device/outbox/tracking.js";
-import type { Draft, Edit } from "../device/state.js";
+import type { StateChanges, Edit } from "../device/state.js";
 import { encodeValue } from "../device/view.js";
 import { randomId, type StepKind } from "../storage/database.js";
 import type { Engine } from "../sync/engine.js";
@@ -79,7 +79,7 @@ export class Writer {
   }
 
   /** Runs a step of the state machine, after those of earlier transactions. */
-  async step<R>(turn: Turn, step: (draft: Draft) => R, kind: StepKind): Promise<R> {
+  async step<R>(turn: Turn, step: (delta: StateChanges) => R, kind: StepKind): Promise<R> {
     await turn.ready;
     await turn.atFront;
     const stored = this.#engine.edit(step, kind);
@@ -111,17 +111,17 @@ export class Writer {
   ): Promise<Applied> {
     const { database, monitor, options } = this.#engine;
     const calls = groups.flat();
-    const check = (draft: Draft, edits: readonly Edit[]): void =>
-      checkEdits(draft, edits, options.valueBytesMax);
-    const apply = (draft: Draft): Applied => {
+    const check = (delta: StateChanges, edits: readonly Edit[]): void =>
+      checkEdits(delta, edits, options.valueBytesMax);
+    const apply = (delta: StateChanges): Applied => {
       // A step that fails must change nothing, so no group may fail after the first is added.
       for (const group of groups.slice(1))
         check(
-          draft,
+          delta,
           group.map(({ edit, value }) => ({ key: edit.key, value, atMs: 0 })),
         );
-      const contexts = groups.flatMap((group) => this.#calls.apply(draft, group, check));
-      return { contexts, meta: draft.meta };
+      const contexts = groups.flatMap((group) => this.#calls.apply(delta, group, check));
+      return { contexts, meta: delta.meta };
     };
     try {
       await Promise.all(encodings);

@@ -5,7 +5,7 @@ import { decodeVersion } from "@vclock/sdk";
 import type { LostVersion, PendingChange, RejectedChange } from "../api.js";
 import { lostOf } from "../device/cut/lost.js";
 import { localDot, type Meta } from "../device/meta.js";
-import type { Change, Draft, Failure, Rejected } from "../device/state.js";
+import type { Change, StateChanges, Failure, Rejected } from "../device/state.js";
 
 export function rejectedChange(meta: Meta, change: Rejected): RejectedChange {
   return { ...pendingChange(meta, change), error: change.error };
@@ -21,8 +21,8 @@ export function pendingChange(meta: Meta, change: Change, hold?: Failure): Pendi
   return { type: "update", value: decoded(localDot(meta, change), value), ...common };
 }
 
-export function lostVersions(draft: Draft): LostVersion[] {
-  return lostOf(draft).map(({ serial: id, key, version, isOwn }) => {
+export function lostVersions(delta: StateChanges): LostVersion[] {
+  return lostOf(delta).map(({ serial: id, key, version, isOwn }) => {
     const { dot, value, writtenAtMs, user } = version;
     const writtenAt = writtenAtMs === undefined ? undefined : new Date(writtenAtMs);
     return { id, key, value: decoded(dot, value), writtenAt, user, isOwn };

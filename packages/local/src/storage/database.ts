@@ -11,7 +11,7 @@ import { adopt, restored } from "../device/outbox/restore.js";
 import { byKey, merged, type Pair } from "../device/key-order.js";
 import { firstMeta } from "../device/meta.js";
 import { isSameBytes } from "../device/same-bytes.js";
-import { Draft, type Row, State } from "../device/state.js";
+import { StateChanges, type Row, State } from "../device/state.js";
 import { type Decoded, stateIn } from "./entry.js";
 import { Log, type Outcome } from "./log.js";
 import { Packer } from "./packer.js";
@@ -44,7 +44,7 @@ export type StepKind = "edit" | "free" | "sync";
 
 interface Task {
   /** Changes nothing if it throws. @returns settles the caller's promise */
-  readonly step: (draft: Draft) => () => void;
+  readonly step: (delta: StateChanges) => () => void;
   readonly fail: (error: unknown) => void;
   readonly kind: StepKind;
 }
@@ -110,12 +110,12 @@ export class Database {
    * Runs a step of the state machine, and resolves when its changes are stored. Steps that wait
    * together share an entry.
    */
-  run<R>(step: (draft: Draft) => R, kind: StepKind = "edit"): Promise<R> {
+  run<R>(step: (delta: StateChanges) => R, kind: StepKind = "edit"): Promise<R> {
     return new Promise((resolve, fail) => {
       if (this.#isClosed) throw new ClosedError("The local copy is closed");
-      const task = (draft: Draft): (() => void) => {
+      const task = (delta: StateChanges): (() => void) => {
         try {
-          const result = step(draft);
+          const result = step(delta);
           return () => resolve(result);
         } catch (error) {
           return () => fail(error);
@@ -137,7 +137,7 @@ export class Database {
     await this.#working;
     // If this fails, the next opening repeats the steps that were only in memory.
     if (this.isFull && !this.outdated)
-      await this.#store(new Draft(this.state), "sync").catch(() => {});
+      await this.#store(new StateChanges(this.state), "sync").catch(() => {});
     await this.#storage.close();
   }
 
@@ -149,9 +149,9 @@ export class Database {
       if (this.outdated) throw this.outdated;
       for (;;) {
         if (this.#isStale || this.isFull) await this.#load();
-        const draft = this.#draft();
-        const settlers = tasks.map(({ step }) => step(draft));
-        const outcome = await this.#commit(draft, kind, !isRetry);
+        const delta = this.#delta();
+        const settlers = tasks.map(({ step }) => step(delta));
+        const outcome = await this.#commit(delta, kind, !isRetry);
         if (outcome === "added") {
           for (const settle of settlers) settle();
           return;
@@ -179,11 +179,11 @@ export class Database {
     return this.#loss === "empty" && this.#log.origin !== 0;
   }
 
-  #draft(): Draft {
-    const draft = new Draft(this.state);
-    if (this.#isEvicted) restored(draft);
-    for (const orphan of this.#orphans) adopt(draft, orphan);
-    return draft;
+  #delta(): StateChanges {
+    const delta = new StateChanges(this.state);
+    if (this.#isEvicted) restored(delta);
+    for (const orphan of this.#orphans) adopt(delta, orphan);
+    return delta;
   }
 
   async #load(): Promise<void> {
@@ -268,80 +268,84 @@ export class Database {
    * @returns the rows that it has changed, sorted
    */
   #recover(damage: Damage): Pair<Row>[] {
-    const draft = new Draft(this.state);
-    recover(draft, damage);
-    this.state.apply(draft);
-    return [...draft.rows].sort(byKey);
+    const delta = new StateChanges(this.state);
+    recover(delta, damage);
+    this.state.apply(delta);
+    return [...delta.rows].sort(byKey);
   }
 
-  /** Stores a draft. If it is only bookkeeping and does not fit, adds it to the backlog. */
-  async #commit(draft: Draft, kind: StepKind, mayShow: boolean): Promise<Outcome> {
-    const rows = await this.#packer.sort([...draft.rows]);
-    if (this.#loss || this.#orphans.length > 0) return this.#restore(draft, kind, rows);
-    if (!draft.isChanged && !draft.purges) return "added";
-    if (kind !== "sync") return this.#store(draft, kind, rows);
+  /** Stores a delta. If it is only bookkeeping and does not fit, adds it to the backlog. */
+  async #commit(delta: StateChanges, kind: StepKind, mayShow: boolean): Promise<Outcome> {
+    const rows = await this.#packer.sort([...delta.rows]);
+    if (this.#loss || this.#orphans.length > 0) return this.#restore(delta, kind, rows);
+    if (!delta.isChanged && !delta.purges) return "added";
+    if (kind !== "sync") return this.#store(delta, kind, rows);
     // Back off, because each attempt encodes the whole backlog.
     const steps = this.#backlog?.steps ?? 0;
     const isDue = (steps & (steps - 1)) === 0 || steps % RETRY_STEPS_MAX === 0;
     const hasOutbox = this.state.pendingCount > 0;
-    const show = mayShow && this.#isOnlyCut(draft) ? () => this.#show(draft, rows) : undefined;
+    const show = mayShow && this.#isOnlyCut(delta) ? () => this.#show(delta, rows) : undefined;
     try {
-      const outcome = isDue ? await this.#store(draft, kind, rows, show) : "full";
+      const outcome = isDue ? await this.#store(delta, kind, rows, show) : "full";
       if (outcome === "added" || (outcome === "stale" && !this.#isAhead)) return outcome;
-      this.#keep(draft, rows, hasOutbox);
+      this.#keep(delta, rows, hasOutbox);
     } catch (error) {
       // What was shown stays. The error makes the device try again.
-      if (this.#isAhead) this.#keep(draft, rows, hasOutbox);
+      if (this.#isAhead) this.#keep(delta, rows, hasOutbox);
       throw error;
     } finally {
       this.#isAhead = false;
     }
     // With an empty outbox, a rewrite needs almost no room.
     if (hasOutbox && this.state.pendingCount === 0)
-      await this.#store(new Draft(this.state), kind).catch(() => {});
+      await this.#store(new StateChanges(this.state), kind).catch(() => {});
     return "added";
   }
 
-  /** Stores a draft, with what an evicted or damaged storage lacks. */
-  async #restore(draft: Draft, kind: StepKind, rows: readonly Pair<Row>[]): Promise<Outcome> {
-    const outcome = await this.#store(draft, kind === "edit" ? kind : "free", rows);
+  /** Stores a delta, with what an evicted or damaged storage lacks. */
+  async #restore(
+    delta: StateChanges,
+    kind: StepKind,
+    rows: readonly Pair<Row>[],
+  ): Promise<Outcome> {
+    const outcome = await this.#store(delta, kind === "edit" ? kind : "free", rows);
     // A backlog can be dropped, so it must not have the last copy of a change.
     const isStored = this.#log.position > 0 && this.#damage && this.#orphans.length === 0;
     if (outcome !== "full" || kind !== "sync" || !isStored) return outcome;
-    if (draft.isChanged) this.#keep(draft, rows, this.state.pendingCount > 0);
+    if (delta.isChanged) this.#keep(delta, rows, this.state.pendingCount > 0);
     return "added";
   }
 
-  /** Whether a draft installs a cut, which can be fetched again, and begins or ends no push. */
-  #isOnlyCut({ meta, rows }: Draft): boolean {
+  /** Whether a delta installs a cut, which can be fetched again, and begins or ends no push. */
+  #isOnlyCut({ meta, rows }: StateChanges): boolean {
     const { cuts, push, flight } = this.state.meta;
     const isSamePush = meta.push === push && meta.flight === flight;
     return meta.cuts !== cuts && isSamePush && rows.size > 0 && !this.isFull;
   }
 
-  /** Shows a draft whose entry has its position, without waiting for the disk. */
-  #show(draft: Draft, rows: readonly Pair<Row>[]): void {
-    this.state.apply(draft);
+  /** Shows a delta whose entry has its position, without waiting for the disk. */
+  #show(delta: StateChanges, rows: readonly Pair<Row>[]): void {
+    this.state.apply(delta);
     this.#report(rows);
     this.#isAhead = true;
   }
 
-  /** Adds a draft to the backlog. */
-  #keep(draft: Draft, rows: readonly Pair<Row>[], hasOutbox: boolean): void {
+  /** Adds a delta to the backlog. */
+  #keep(delta: StateChanges, rows: readonly Pair<Row>[], hasOutbox: boolean): void {
     // Another tab may count the other receipt of a repeat. If each then deleted the versions that
     // it takes for duplicates, none would be left (D-4).
-    draft.setMeta({ repeats: [] });
+    delta.setMeta({ repeats: [] });
     const backlog = (this.#backlog ??= { rows: new Map(), hasOutbox, purges: false, steps: 0 });
     for (const [key, row] of rows) backlog.rows.set(key, row);
-    backlog.purges ||= draft.purges;
+    backlog.purges ||= delta.purges;
     backlog.steps++;
-    this.state.apply(draft);
+    this.state.apply(delta);
     this.#report(rows);
   }
 
-  /** @param rows those of the draft, sorted */
+  /** @param rows those of the delta, sorted */
   async #store(
-    draft: Draft,
+    delta: StateChanges,
     kind: StepKind,
     rows: readonly Pair<Row>[] = [],
     onTurn?: () => void,
@@ -352,11 +356,11 @@ export class Database {
     const isDrained = backlog?.hasOutbox === true && this.state.pendingCount === 0;
     const isRepeated = kind === "edit" && this.#hasRefused;
     const outcome = await log.write({
-      meta: draft.meta,
+      meta: delta.meta,
       rows: backlog ? [...merged(await this.#packer.sort([...backlog.rows]), rows)] : rows,
       base: this.state,
       newOrigin: this.#loss && 1 + Number.parseInt(randomId().slice(0, 10), 32),
-      purges: draft.purges || backlog?.purges === true || this.#loss !== undefined,
+      purges: delta.purges || backlog?.purges === true || this.#loss !== undefined,
       usesReserve: kind === "free",
       onTurn,
       rewrites: isRepeated ? "never" : kind === "free" || isDrained ? "always" : undefined,
@@ -370,7 +374,7 @@ export class Database {
     this.#isUnchecked = false;
     this.#orphans = [];
     if (log.compacted) this.state = log.compacted;
-    else this.state.apply(draft);
+    else this.state.apply(delta);
     this.#report(rows, isEvicted);
     rest.hasOutbox = this.state.pendingCount > 0;
     return outcome;

@@ -18,7 +18,7 @@ import { Machine } from "../device/machine/machine.js";
 import { union } from "../device/meta.js";
 import { moveChanges, type Moves } from "../device/outbox/move.js";
 import { isLeaseDue, lease } from "../device/prefixes.js";
-import type { Draft, Failure, Row, State } from "../device/state.js";
+import type { StateChanges, Failure, Row, State } from "../device/state.js";
 import { Database, randomId, type StepKind } from "../storage/database.js";
 import { indexedDbStorage, resultOf } from "../storage/indexed-db.js";
 import { type DeviceStorage, type OwnStorage, storageError } from "../storage/storage.js";
@@ -114,12 +114,12 @@ export class Engine {
   /** @returns `false` if the copy would have too many prefixes */
   async open(): Promise<boolean> {
     const { nowMs, wallMs } = this.platform.now();
-    const step = (draft: Draft): boolean => {
-      open(draft, this.options.valueBytesMax);
+    const step = (delta: StateChanges): boolean => {
+      open(delta, this.options.valueBytesMax);
       // A lease also puts this tab's prefixes before the others, which are evicted first.
-      const hasOthers = draft.meta.opened.length > this.own.length;
-      const isDue = hasOthers || isLeaseDue(draft.meta, this.own, wallMs);
-      return !isDue || lease(draft, this.own, wallMs, { mayEvict: true });
+      const hasOthers = delta.meta.opened.length > this.own.length;
+      const isDue = hasOthers || isLeaseDue(delta.meta, this.own, wallMs);
+      return !isDue || lease(delta, this.own, wallMs, { mayEvict: true });
     };
     // A full device still opens: it has no other way to send its changes.
     if (!(await this.database.run(step, "sync"))) return false;
@@ -134,15 +134,15 @@ export class Engine {
   }
 
   /** Runs a step, unless the copy was destroyed. */
-  run<R>(step: (draft: Draft) => R, kind: StepKind): Promise<R> {
-    return this.database.run((draft) => {
-      if (this.#isDestroyed(draft)) throw new ClosedError("The local copy was destroyed");
-      return step(draft);
+  run<R>(step: (delta: StateChanges) => R, kind: StepKind): Promise<R> {
+    return this.database.run((delta) => {
+      if (this.#isDestroyed(delta)) throw new ClosedError("The local copy was destroyed");
+      return step(delta);
     }, kind);
   }
 
   /** Runs a step of the app, which may add changes to the outbox. */
-  edit<R>(step: (draft: Draft) => R, kind: StepKind): Promise<R> {
+  edit<R>(step: (delta: StateChanges) => R, kind: StepKind): Promise<R> {
     const stored = this.run(step, kind);
     this.#runner?.input({ type: "editing" });
     return stored;
@@ -210,11 +210,11 @@ export class Engine {
     const { storage, valueBytesMax } = this.options;
     const wallMs = (): number => this.platform.now().wallMs;
     const fileKeys = await copyFiles(storage, this.state.meta, moves, wallMs);
-    const step = (draft: Draft): void => {
-      moveChanges(draft, moves);
-      moveJobs(draft, fileKeys);
+    const step = (delta: StateChanges): void => {
+      moveChanges(delta, moves);
+      moveJobs(delta, fileKeys);
       // With longer keys, a group may be too large to send.
-      open(draft, valueBytesMax);
+      open(delta, valueBytesMax);
     };
     await this.database.run(step, "sync");
   }
@@ -289,7 +289,7 @@ export class Engine {
     const { wallMs } = this.platform.now();
     if (this.#isLeasing || !isLeaseDue(this.state.meta, this.own, wallMs)) return;
     this.#isLeasing = true;
-    void this.run((draft) => lease(draft, this.own, wallMs, { mayEvict: false }), "sync")
+    void this.run((delta) => lease(delta, this.own, wallMs, { mayEvict: false }), "sync")
       .catch(failureOf)
       .then(() => (this.#isLeasing = false));
   }
@@ -361,8 +361,8 @@ export class Engine {
    * destroys the copy again.
    */
   async #load(): Promise<void> {
-    const repeat = (draft: Draft): void => {
-      if (draft.meta.node === this.#destroyedNode) destroy(draft, randomId());
+    const repeat = (delta: StateChanges): void => {
+      if (delta.meta.node === this.#destroyedNode) destroy(delta, randomId());
     };
     // The two steps share an entry, so this load does not write the copy back.
     await Promise.all([this.database.refresh(), this.database.run(repeat, "sync")]);

@@ -2,7 +2,7 @@
 import { BadRequestError } from "@vclock/sdk";
 import { discard, type DiscardResult, pendingOf } from "../device/outbox/discard.js";
 import { findDiscarded } from "../device/outbox/traces.js";
-import type { Change, Draft } from "../device/state.js";
+import type { Change, StateChanges } from "../device/state.js";
 import type { Engine } from "./engine.js";
 
 const POLL_MS = 50;
@@ -23,8 +23,8 @@ export class PendingChanges {
     this.#engine = engine;
   }
 
-  list(draft: Draft): Change[] {
-    const changes = pendingOf(draft);
+  list(delta: StateChanges): Change[] {
+    const changes = pendingOf(delta);
     for (const { serial, key } of changes) this.#listed.set(serial, key);
     for (const serial of this.#listed.keys()) {
       if (this.#listed.size <= LISTED_MAX) break;
@@ -41,7 +41,7 @@ export class PendingChanges {
    */
   async discard(
     serial: number,
-    run: (step: (draft: Draft) => DiscardResult) => Promise<DiscardResult>,
+    run: (step: (delta: StateChanges) => DiscardResult) => Promise<DiscardResult>,
   ): Promise<void> {
     const { database, monitor, options, platform } = this.#engine;
     const startMs = platform.now().nowMs;
@@ -52,7 +52,7 @@ export class PendingChanges {
       // A step that changes nothing would not notice what other tabs have stored.
       const [, result] = await Promise.all([
         database.refresh(),
-        run((draft) => this.#step(draft, serial, mayWait)),
+        run((delta) => this.#step(delta, serial, mayWait)),
       ]);
       if (result === "maybe-applied") throw maybeApplied(serial);
       // The later changes need not wait for the end of the backoff.
@@ -62,12 +62,12 @@ export class PendingChanges {
     }
   }
 
-  #step(draft: Draft, serial: number, mayWait: boolean): DiscardResult {
-    const result = discard(draft, serial, mayWait);
-    if (result === "in-flight" && !this.#listed.has(serial)) this.list(draft);
+  #step(delta: StateChanges, serial: number, mayWait: boolean): DiscardResult {
+    const result = discard(delta, serial, mayWait);
+    if (result === "in-flight" && !this.#listed.has(serial)) this.list(delta);
     const key = this.#listed.get(serial);
     if (result !== "absent" || key === undefined) return result;
-    return findDiscarded(draft.meta, { key, serial }, 0) ? "discarded" : "maybe-applied";
+    return findDiscarded(delta.meta, { key, serial }, 0) ? "discarded" : "maybe-applied";
   }
 }
 

@@ -4,7 +4,7 @@
 import type { ChannelEvents } from "@vclock/sdk/internal";
 import { failureOf } from "../device/failure.js";
 import type { Effect, Now, RunnerEffects, RunnerInput, TokenInput } from "../device/machine/io.js";
-import type { Draft } from "../device/state.js";
+import type { StateChanges } from "../device/state.js";
 
 /** The clocks, the app's token function and the network. None calls back at once. */
 export interface Platform {
@@ -27,7 +27,7 @@ interface Steppable<I, E> {
 
 export interface RunnerHost<E> {
   /** Only for a machine that changes the state. */
-  store?(step: (draft: Draft) => unknown): Promise<unknown>;
+  store?(step: (delta: StateChanges) => unknown): Promise<unknown>;
   /** Called last in each step, so it may call `input` again. */
   stepped(result: E): void;
 }

@@ -10,7 +10,7 @@ import { edit } from "../../src/device/outbox/edit.js";
 import { acknowledged } from "../../src/device/outbox/outcome.js";
 import { inFlight, nextPush } from "../../src/device/outbox/push.js";
 import { nextAttempt } from "../../src/device/outbox/quota.js";
-import { type Change, Draft, State } from "../../src/device/state.js";
+import { type Change, StateChanges, State } from "../../src/device/state.js";
 
 const SPACE = "spaces/{app:ann/a}/";
 const OPTIONS = { parts: 1, bytesMax: 1e6, changesMax: 100, nowMs: 0, random: 0 };
@@ -25,41 +25,41 @@ const DELETION = { [DELETED]: "app:ann", [CONTENTS]: undefined };
 const pathsOf = (changes: readonly Change[]) => changes.map(({ key }) => key.slice(SPACE.length));
 
 /** Ann's device, with a change for each path. */
-function outboxOf(texts: Record<string, string | undefined>): Draft {
+function outboxOf(texts: Record<string, string | undefined>): StateChanges {
   const meta = {
     ...firstMeta("d"),
     owner: { user: "app:ann" },
     followed: [SPACE],
     copied: [SPACE],
   };
-  const draft = new Draft(new State(meta));
+  const delta = new StateChanges(new State(meta));
   for (const [path, text] of Object.entries(texts))
-    edit(draft, [{ key: SPACE + path, value: text ? textValue(text) : undefined, atMs: 0 }]);
-  return draft;
+    edit(delta, [{ key: SPACE + path, value: text ? textValue(text) : undefined, atMs: 0 }]);
+  return delta;
 }
 
 /** Confirms the next push. @returns its paths */
-function accept(draft: Draft, chosen?: readonly Change[]): string[] {
-  nextPush(draft, { ...OPTIONS, chosen });
-  const changes = inFlight(draft);
-  const dot = { node: "s1" as NodeId, counter: draft.meta.push };
-  const receipt = { number: draft.meta.push, print: 0, dots: changes.map(() => dot), dot };
-  acknowledged(draft, draft.meta, receipt, { parts: 1, user: undefined, nowMs: 0 });
+function accept(delta: StateChanges, chosen?: readonly Change[]): string[] {
+  nextPush(delta, { ...OPTIONS, chosen });
+  const changes = inFlight(delta);
+  const dot = { node: "s1" as NodeId, counter: delta.meta.push };
+  const receipt = { number: delta.meta.push, print: 0, dots: changes.map(() => dot), dot };
+  acknowledged(delta, delta.meta, receipt, { parts: 1, user: undefined, nowMs: 0 });
   return pathsOf(changes);
 }
 
 /** What passes the first change, which exceeds the quota. */
-function passing(draft: Draft): string[][] {
+function passing(delta: StateChanges): string[][] {
   const round = { blocked: 2, lastSerial: Infinity, tried: new Set<string>() };
   const pushes: string[][] = [];
-  for (let next = nextAttempt(draft, round, LIMITS); next; next = nextAttempt(draft, round, LIMITS))
-    pushes.push(accept(draft, next.changes));
+  for (let next = nextAttempt(delta, round, LIMITS); next; next = nextAttempt(delta, round, LIMITS))
+    pushes.push(accept(delta, next.changes));
   return pushes;
 }
 
 it("a step-down, a lock and the emptying each have a push of their own", () => {
-  const draft = outboxOf({ k: "1", ...HAND_OVER, ...DELETION, later: "1" });
-  expect(Array.from({ length: 6 }, () => accept(draft))).toEqual([
+  const delta = outboxOf({ k: "1", ...HAND_OVER, ...DELETION, later: "1" });
+  expect(Array.from({ length: 6 }, () => accept(delta))).toEqual([
     ["k", "members/app:bob"],
     [STEPPED_DOWN],
     ["members/app:ann"],
@@ -78,15 +78,15 @@ it.each([
   [HAND_OVER, [STEPPED_DOWN, "members/app:ann"]],
   [DELETION, [CONTENTS]],
 ])("a discard rejects the steps that build on it", (texts, rejected) => {
-  const draft = outboxOf(texts);
-  discard(draft, 2);
-  expect(pathsOf(draft.list("rejected"))).toEqual(rejected);
+  const delta = outboxOf(texts);
+  discard(delta, 2);
+  expect(pathsOf(delta.list("rejected"))).toEqual(rejected);
 });
 
 it("after a restore, the lock is sent again, and the emptying is not", () => {
-  const draft = outboxOf(DELETION);
-  accept(draft);
-  accept(draft);
-  reset(draft, new Map(), VersionVector.empty, 0);
-  expect(pathsOf([...draft.unsent()])).toEqual([DELETED]);
+  const delta = outboxOf(DELETION);
+  accept(delta);
+  accept(delta);
+  reset(delta, new Map(), VersionVector.empty, 0);
+  expect(pathsOf([...delta.unsent()])).toEqual([DELETED]);
 });

@@ -57,9 +57,9 @@ function asks(fields: object): Canary {
 /** Gives each change that the step has touched other fields. */
 function changed(fields: (change: Change) => Partial<Change> | undefined): Canary {
   return {
-    step: (draft) => {
-      for (const row of draft.rows.values())
-        for (const change of row.changes) draft.setChange(change, fields(change));
+    step: (delta) => {
+      for (const row of delta.rows.values())
+        for (const change of row.changes) delta.setChange(change, fields(change));
     },
   };
 }
@@ -111,9 +111,9 @@ function pushesAtOnce(): Canary {
 
 function dropsRows(field: "rejected" | "lost"): Canary {
   return {
-    step: (draft) => {
-      for (const [key, row] of draft.rows)
-        if (row[field].length > 0) draft.setRow(key, { [field]: [] });
+    step: (delta) => {
+      for (const [key, row] of delta.rows)
+        if (row[field].length > 0) delta.setRow(key, { [field]: [] });
     },
   };
 }
@@ -186,10 +186,10 @@ export const CANARIES: readonly (readonly [
     "false conflict|returned|lost edit",
     24,
     {
-      edited: (draft, edits) => {
+      edited: (delta, edits) => {
         for (const { key, context } of edits) {
-          const last = draft.row(key).changes.at(-1);
-          if (last && context) draft.setChange(last, { context });
+          const last = delta.row(key).changes.at(-1);
+          if (last && context) delta.setChange(last, { context });
         }
       },
     },
@@ -200,10 +200,10 @@ export const CANARIES: readonly (readonly [
     "false conflict",
     18,
     {
-      step: (draft) => {
-        const { repeats, node } = draft.meta;
+      step: (delta) => {
+        const { repeats, node } = delta.meta;
         const kept = repeats.filter(({ dot }) => dot.node !== node);
-        if (kept.length < repeats.length) draft.setMeta({ repeats: kept });
+        if (kept.length < repeats.length) delta.setMeta({ repeats: kept });
       },
       scene: checkBatch,
     },
@@ -214,10 +214,10 @@ export const CANARIES: readonly (readonly [
     "order",
     4,
     {
-      edited: (draft) => {
-        for (const change of draft.list("changes"))
-          draft.setChange(change, { group: [change.serial, 1] });
-        draft.setMeta({ groupsMax: 1 });
+      edited: (delta) => {
+        for (const change of delta.list("changes"))
+          delta.setChange(change, { group: [change.serial, 1] });
+        delta.setMeta({ groupsMax: 1 });
       },
     },
   ],
@@ -227,7 +227,7 @@ export const CANARIES: readonly (readonly [
     "false conflict",
     34,
     {
-      step: (draft) => void (draft.meta.repeats.length > 0 && draft.setMeta({ repeats: [] })),
+      step: (delta) => void (delta.meta.repeats.length > 0 && delta.setMeta({ repeats: [] })),
       scene: checkRepeat,
     },
   ],
@@ -273,9 +273,9 @@ export const CANARIES: readonly (readonly [
     "vanished|returned",
     0,
     {
-      step: (draft) => {
-        for (const change of draft.meta.flight ? [] : draft.sent())
-          draft.setChange(change, undefined);
+      step: (delta) => {
+        for (const change of delta.meta.flight ? [] : delta.sent())
+          delta.setChange(change, undefined);
       },
     },
   ],
@@ -320,8 +320,8 @@ export const CANARIES: readonly (readonly [
     "returned",
     11,
     {
-      step: (draft) =>
-        void (draft.meta.seen.size > 0 && draft.setMeta({ seen: VersionVector.empty })),
+      step: (delta) =>
+        void (delta.meta.seen.size > 0 && delta.setMeta({ seen: VersionVector.empty })),
       scene: checkComeBack,
     },
   ],
@@ -331,9 +331,9 @@ export const CANARIES: readonly (readonly [
     "false conflict",
     7,
     {
-      step: (draft) => {
+      step: (delta) => {
         const blind = (each: Lost): Lost => ({ ...each, context: CausalContext.empty });
-        for (const [key, { lost }] of draft.rows) draft.setRow(key, { lost: lost.map(blind) });
+        for (const [key, { lost }] of delta.rows) delta.setRow(key, { lost: lost.map(blind) });
       },
       scene: checkResend,
     },
@@ -358,7 +358,7 @@ export const CANARIES: readonly (readonly [
     "vanished|lost edit",
     0,
     {
-      step: (draft) => void (draft.meta.forks.length > 0 && draft.setMeta({ forks: [] })),
+      step: (delta) => void (delta.meta.forks.length > 0 && delta.setMeta({ forks: [] })),
       scene: checkReuse,
     },
   ],

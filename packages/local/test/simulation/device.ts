@@ -108,7 +108,7 @@ export class Device {
     const isFlip = random.chance(0.3);
     const { engine } = random.pick(this.tabs);
     // Only a compaction makes pages, and few runs write enough for one.
-    if (random.chance(0.6)) await engine.run((draft) => (draft.purges = true), "sync");
+    if (random.chance(0.6)) await engine.run((delta) => (delta.purges = true), "sync");
     const change = (bytes: Buffer): void => {
       const at = random.below(bytes.length);
       if (isFlip) flip(bytes, at, random.below(8));

@@ -9,7 +9,7 @@ import { type Meta, timeOf } from "../../src/device/meta.js";
 import { type Asked, Calls } from "../../src/device/outbox/calls.js";
 import { checkEdits } from "../../src/device/outbox/check.js";
 import { lease, unfollow } from "../../src/device/prefixes.js";
-import type { Change, Draft, Rejected, State } from "../../src/device/state.js";
+import type { Change, StateChanges, Rejected, State } from "../../src/device/state.js";
 import { contextOf, versionsOf } from "../../src/device/view.js";
 import type { DeviceStorage } from "../../src/storage/storage.js";
 import { Engine } from "../../src/sync/engine.js";
@@ -107,10 +107,10 @@ export class Tab {
     const { database } = this.engine;
     const run = database.run.bind(database);
     database.run = (step, kind) =>
-      run((draft) => {
+      run((delta) => {
         try {
-          const result = step(draft);
-          canary.step?.(draft);
+          const result = step(delta);
+          canary.step?.(delta);
           return result;
         } catch (error) {
           world.crash ??= error;
@@ -193,7 +193,7 @@ export class Tab {
         ? undefined
         : history.valueOf(history.edits.length + at, at ? 0 : (plain?.bytes ?? bytes)),
     );
-    const stored = await this.#write(asked, values, (draft) => canary.edited?.(draft, asked));
+    const stored = await this.#write(asked, values, (delta) => canary.edited?.(delta, asked));
     if (stored === undefined) return;
     this.#outcomes.track(stored.meta, group);
     const past = [...device.known, ...group];
@@ -224,16 +224,16 @@ export class Tab {
   async toggle(): Promise<void> {
     const { engine, device } = this;
     const isFollowed = this.#state.meta.followed.includes("b/");
-    const step = (draft: Draft): unknown =>
+    const step = (delta: StateChanges): unknown =>
       isFollowed
-        ? unfollow(draft, "b/")
-        : lease(draft, engine.own, device.wallMs, { followed: ["b/"], mayEvict: true });
+        ? unfollow(delta, "b/")
+        : lease(delta, engine.own, device.wallMs, { followed: ["b/"], mayEvict: true });
     await engine.run(step, "edit").catch(unlessFull);
   }
 
   async resend(): Promise<number> {
     return (
-      (await this.engine.run((draft) => resend(draft, this.#nowMs), "edit").catch(unlessFull)) ?? 0
+      (await this.engine.run((delta) => resend(delta, this.#nowMs), "edit").catch(unlessFull)) ?? 0
     );
   }
 
@@ -301,16 +301,16 @@ export class Tab {
   async #write(
     asked: readonly Asked[],
     values: readonly Change["value"][],
-    after?: (draft: Draft) => void,
+    after?: (delta: StateChanges) => void,
   ): Promise<{ readonly contexts: CausalContext[]; readonly meta: Meta } | undefined> {
     const calls = this.#calls.begin(this.#state, asked);
     for (const [at, call] of calls.entries()) call.value = values[at];
-    const step = (draft: Draft) => {
-      const contexts = this.#calls.apply(draft, calls, (own, edits) =>
+    const step = (delta: StateChanges) => {
+      const contexts = this.#calls.apply(delta, calls, (own, edits) =>
         checkEdits(own, edits, VALUE_BYTES_MAX),
       );
-      after?.(draft);
-      return { contexts, meta: draft.meta };
+      after?.(delta);
+      return { contexts, meta: delta.meta };
     };
     const stored = await this.engine.edit(step, "edit").catch(unlessFull);
     this.#calls.end(calls, stored !== undefined);

@@ -63,14 +63,14 @@ it(`no time is late, and no TTL short, in seeds ${FIRST} to ${LAST}`, async () =
 /** After a correction, the time and the TTL of a change both follow the guess for one of them. */
 function oneGuess(kept: "time" | "TTL"): Canary {
   return {
-    step: (draft) => {
-      for (const change of draft.list("changes")) {
+    step: (delta) => {
+      for (const change of delta.list("changes")) {
         const { atMs, expiresAtMs = 0 } = change;
         const fields =
           kept === "time"
             ? { expiresAtMs: atMs + TTL_MS.week }
             : { atMs: expiresAtMs - TTL_MS.week };
-        if (expiresAtMs !== atMs + TTL_MS.week) draft.setChange(change, fields);
+        if (expiresAtMs !== atMs + TTL_MS.week) delta.setChange(change, fields);
       }
     },
   };

@@ -3,7 +3,7 @@ import { setImmediate as afterPromises } from "node:timers/promises";
 import type { Random } from "@vclock/simulation";
 import type { ClientReply, ClientRequest, ServerHello } from "@vclock/protocol";
 import type { Asked } from "../../src/device/outbox/calls.js";
-import type { Draft } from "../../src/device/state.js";
+import type { StateChanges } from "../../src/device/state.js";
 import { History } from "./history.js";
 import type { Servers } from "./servers.js";
 
@@ -22,8 +22,8 @@ export interface Hooks {
   readonly reply?: (reply: ClientReply) => ClientReply;
   readonly hello?: (hello: ServerHello) => ServerHello;
   /** Runs after each step, and after each edit. */
-  readonly step?: (draft: Draft) => void;
-  readonly edited?: (draft: Draft, edits: readonly Asked[]) => void;
+  readonly step?: (delta: StateChanges) => void;
+  readonly edited?: (delta: StateChanges, edits: readonly Asked[]) => void;
 }
 
 export class World {

@@ -2,7 +2,7 @@ import { type NodeId, VersionVector } from "@vclock/clock";
 import { ValueTag } from "@vclock/protocol";
 import { expect, it } from "vitest";
 import { firstMeta } from "../meta.js";
-import { Draft, State, type StoredVersion } from "../state.js";
+import { StateChanges, State, type StoredVersion } from "../state.js";
 import { safeOf } from "./compare.js";
 import { Pull } from "./pull.js";
 
@@ -11,15 +11,15 @@ it("a version after a lost receipt does not prove that earlier dots survived a r
   const clock = VersionVector.empty.with(node, 8);
   const witness = { number: 1, dot: { node, counter: 7 }, key: "a/own", atMs: 0 };
   const state = new State({ ...firstMeta("id"), clock, seen: clock, copied: ["a/"], witness });
-  const draft = new Draft(state);
+  const delta = new StateChanges(state);
   const value = { tag: ValueTag.msgpack, bytes: Uint8Array.of(1) };
   for (const counter of [3, 8])
-    draft.setRow(`a/${counter}`, { versions: [{ dot: { node, counter }, value }] });
-  state.apply(draft);
+    delta.setRow(`a/${counter}`, { versions: [{ dot: { node, counter }, value }] });
+  state.apply(delta);
   const pull = new Pull({ state }, ["a/"]);
-  expect(safeOf(draft, pull, true).get(node)).toBe(8);
+  expect(safeOf(delta, pull, true).get(node)).toBe(8);
   pull.lacksWitness = true;
-  expect(safeOf(draft, pull, true).get(node)).toBe(3);
+  expect(safeOf(delta, pull, true).get(node)).toBe(3);
 });
 
 it.each([
@@ -31,13 +31,13 @@ it.each([
   const node = "s1~00000001" as NodeId;
   const clock = VersionVector.empty.with(node, 9);
   const state = new State({ ...firstMeta("id"), clock, seen: clock, copied: ["a/"] });
-  const draft = new Draft(state);
+  const delta = new StateChanges(state);
   const value = { tag: ValueTag.msgpack, bytes: Uint8Array.of(1) };
   const versionAt = (counter: number): StoredVersion => ({ dot: { node, counter }, value });
-  for (const counter of [3, 5, 8]) draft.setRow(`a/${counter}`, { versions: [versionAt(counter)] });
-  state.apply(draft);
+  for (const counter of [3, 5, 8]) delta.setRow(`a/${counter}`, { versions: [versionAt(counter)] });
+  state.apply(delta);
   const pull = new Pull({ state }, ["a/"]);
   for (const [key, counters] of Object.entries(fresh))
     pull.overlay.rows.set(key, counters.map(versionAt));
-  expect(safeOf(draft, pull, true).get(node)).toBe(last);
+  expect(safeOf(delta, pull, true).get(node)).toBe(last);
 });

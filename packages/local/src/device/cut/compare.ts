@@ -1,7 +1,7 @@
 /** What a complete pull would take away from the device's cut. @see SPEC.md D-10 */
 import { CausalContext, dotsEqual, formatDot, type NodeId, VersionVector } from "@vclock/clock";
 import { fingerprintOfValue, isWithin } from "@vclock/protocol/internal";
-import type { StoredVersion, Draft } from "../state.js";
+import type { StoredVersion, StateChanges } from "../state.js";
 import { dotsOf, hasExpired, isSameValue } from "../view.js";
 import { firstLostCounters } from "./lost-dots.js";
 import type { Pull } from "./pull.js";
@@ -16,21 +16,21 @@ export interface Difference {
   readonly isReused: boolean;
 }
 
-export function compare(draft: Draft, pull: Pull, nowMs: number): Difference {
-  const { meta } = draft;
+export function compare(delta: StateChanges, pull: Pull, nowMs: number): Difference {
+  const { meta } = delta;
   const clock = pull.since;
   const isLevel = clock.dominates(meta.seen);
   let goesBack = pull.isMoved && !clock.dominates(pull.confirmed);
   let isReused = pull.lacksWitness;
   const isLacking = (each: StoredVersion): boolean =>
     !hasExpired(each, nowMs) && !isIn(clock, each);
-  const damaged = pull.isCheck ? damagedKeys(draft, pull) : undefined;
+  const damaged = pull.isCheck ? damagedKeys(delta, pull) : undefined;
   for (const [key, fresh] of pull.overlay.rows) {
     if (damaged?.has(key)) continue;
-    goesBack ||= pull.isMoved && draft.row(key).versions.some(isLacking);
+    goesBack ||= pull.isMoved && delta.row(key).versions.some(isLacking);
     if (!isWithin(meta.copied, key)) continue;
-    goesBack ||= !isLevel && returned(draft.row(key).versions, fresh, meta.seen).length > 0;
-    isReused ||= pull.isExact && isUnexplained(draft, pull, key, nowMs);
+    goesBack ||= !isLevel && returned(delta.row(key).versions, fresh, meta.seen).length > 0;
+    isReused ||= pull.isExact && isUnexplained(delta, pull, key, nowMs);
   }
   return { goesBack, isReused };
 }
@@ -39,8 +39,8 @@ export function compare(draft: Draft, pull: Pull, nowMs: number): Difference {
  * The keys that differ because a storage without checksums was damaged (D-17). Taking that for a
  * rollback would list the wrong values as lost, and send them.
  */
-function damagedKeys(draft: Draft, { overlay, runs, isMoved }: Pull): ReadonlySet<string> {
-  const { clock, seen } = draft.meta;
+function damagedKeys(delta: StateChanges, { overlay, runs, isMoved }: Pull): ReadonlySet<string> {
+  const { clock, seen } = delta.meta;
   // Servers that have not restarted were not rolled back.
   if (runs.size === 0 && !isMoved && clock.dominates(seen)) return new Set(overlay.rows.keys());
   // Damage leaves most fields of a version as they were. A dot that is issued again does not.
@@ -55,12 +55,12 @@ function damagedKeys(draft: Draft, { overlay, runs, isMoved }: Pull): ReadonlySe
     some.filter((version) => !others.some((other) => isSameVersion(version, other)));
   const missing = new Map<string, string>();
   for (const [key, fresh] of overlay.rows) {
-    const known = without(fresh, draft.row(key).versions).filter((each) => isIn(clock, each));
+    const known = without(fresh, delta.row(key).versions).filter((each) => isIn(clock, each));
     for (const trait of known.flatMap((each) => traitsOf(key, each))) missing.set(trait, key);
   }
   const damaged = new Set<string>();
   for (const [key, fresh] of overlay.rows) {
-    const gone = without(draft.row(key).versions, fresh);
+    const gone = without(delta.row(key).versions, fresh);
     for (const trait of gone.flatMap((each) => traitsOf(key, each))) {
       const trueKey = missing.get(trait);
       if (trueKey !== undefined) damaged.add(key).add(trueKey);
@@ -70,11 +70,11 @@ function damagedKeys(draft: Draft, { overlay, runs, isMoved }: Pull): ReadonlySe
 }
 
 /** Whether a key differs from the cut in a way that no later operation explains. */
-function isUnexplained(draft: Draft, pull: Pull, key: string, nowMs: number): boolean {
-  const [old, fresh] = [draft.row(key).versions, pull.overlay.versions(key)];
+function isUnexplained(delta: StateChanges, pull: Pull, key: string, nowMs: number): boolean {
+  const [old, fresh] = [delta.row(key).versions, pull.overlay.versions(key)];
   // The dots of a merged value depend on each server's merge rules, so they cannot be compared.
   if ([...old, ...fresh].some(({ parts }) => parts)) return false;
-  const { clock } = draft.meta;
+  const { clock } = delta.meta;
   const common = clock.meet(pull.since);
   const lacks = (versions: readonly StoredVersion[]) => (version: StoredVersion) =>
     common.covers(version.dot) &&
@@ -98,14 +98,14 @@ export function returned(
 }
 
 /** The dots of the old cut that mean the same in the new one. */
-export function safeOf(draft: Draft, pull: Pull, isReused: boolean): VersionVector {
-  const had = draft.meta.seen.merge(draft.meta.confirmed);
+export function safeOf(delta: StateChanges, pull: Pull, isReused: boolean): VersionVector {
+  const had = delta.meta.seen.merge(delta.meta.confirmed);
   const common = pull.since.meet(had);
   // A server that lacks dots of its own id issues them again.
   const isSure = (node: NodeId): boolean => !isReused && !pull.reusing.has(node);
   return [...common.nodes()].every(isSure)
     ? common
-    : common.filter(isSure).merge(common.meet(survivors(draft, pull)));
+    : common.filter(isSure).merge(common.meet(survivors(delta, pull)));
 }
 
 /**
@@ -113,17 +113,17 @@ export function safeOf(draft: Draft, pull: Pull, isReused: boolean): VersionVect
  * node's dots up to its last surviving one are intact.
  */
 function survivors(
-  draft: Draft,
+  delta: StateChanges,
   { overlay, receipts, earlierReceipts, prefixes, lacksWitness }: Pull,
 ): VersionVector {
-  const { push, confirmed, witness } = draft.meta;
+  const { push, confirmed, witness } = delta.meta;
   // A push whose receipt the device did not have may have arrived after the loss.
   const own = [...receipts.values()].filter(
     (each) => each.number <= push && confirmed.covers(each.dot) && !earlierReceipts.has(each),
   );
   const dots = own.map(({ dot }) => dot);
   const keys = [...overlay.within(prefixes)].map(({ key, versions }) => ({
-    old: draft.row(key).versions,
+    old: delta.row(key).versions,
     fresh: versions,
   }));
   // A resent version can get its old dot and time, and then looks like a survivor. So trust no

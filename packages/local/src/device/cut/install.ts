@@ -10,7 +10,7 @@ import { noticeRestore, type RestoreEvidence } from "../outbox/restore.js";
 import { edit } from "../outbox/edit.js";
 import { confirm, settle } from "../outbox/outcome.js";
 import { endLeases } from "../prefixes.js";
-import type { StoredVersion, Draft } from "../state.js";
+import type { StoredVersion, StateChanges } from "../state.js";
 import { correctTime, type Reading } from "../time.js";
 import { compare, isIn, isSameVersion, safeOf } from "./compare.js";
 import { forgetFound, fork, resend, reset } from "./lost.js";
@@ -40,11 +40,11 @@ export interface InstallOptions extends Omit<RestoreEvidence, "number"> {
  *   Both change nothing.
  */
 export function install(
-  draft: Draft,
+  delta: StateChanges,
   pull: Pull,
   options: InstallOptions,
 ): "done" | "stale" | "unfit" {
-  const before = draft.meta;
+  const before = delta.meta;
   pull.narrow(activeOf(before));
   if (pull.isStale(before) || !pull.isComplete || pull.prefixes.length === 0) return "stale";
   const [clock, nowMs] = [pull.since, timeOf(before, options.wallMs)];
@@ -53,7 +53,7 @@ export function install(
     "the cut went back unnoticed (SPEC.md D-10)",
   );
   if (pull.isMoved) loseSetAside(pull, clock);
-  const { goesBack, isReused } = compare(draft, pull, nowMs);
+  const { goesBack, isReused } = compare(delta, pull, nowMs);
   const isReset = goesBack || isReused;
   // A push that was acknowledged meanwhile would look lost.
   if (isReset && !before.confirmed.equals(pull.confirmed)) return "stale";
@@ -61,32 +61,32 @@ export function install(
 
   if (isReset) {
     // If one node was rolled back, the others may have been too, and have caught up since.
-    const safe = safeOf(draft, pull, isReused || pull.reusing.size > 0);
+    const safe = safeOf(delta, pull, isReused || pull.reusing.size > 0);
     loseSetAside(pull, safe);
-    reset(draft, pull.overlay.rows, safe, nowMs);
+    reset(delta, pull.overlay.rows, safe, nowMs);
   } else if (!clock.dominates(before.clock) || pull.reusing.size > 0)
-    fork(draft, safeOf(draft, pull, false));
-  draft.setMeta({
+    fork(delta, safeOf(delta, pull, false));
+  delta.setMeta({
     clock,
     seen: isReset || options.isFinal ? clock : before.seen.merge(clock),
     cuts: before.cuts + 1,
     syncedAtMs: options.wallMs,
   });
-  if (pull.isCheck) draft.setMeta({ isUnchecked: undefined });
-  const replaced = installRows(draft, pull);
-  const sent = draft.sent().filter(({ isCopied }) => !isCopied);
-  takeReceipts(draft, pull, options, nowMs);
-  replaced.addArrived(draft, sent);
+  if (pull.isCheck) delta.setMeta({ isUnchecked: undefined });
+  const replaced = installRows(delta, pull);
+  const sent = delta.sent().filter(({ isCopied }) => !isCopied);
+  takeReceipts(delta, pull, options, nowMs);
+  replaced.addArrived(delta, sent);
   // A resend and a rescue both use the spares, and a record that is resent needs no rescue.
-  keepSparesAfterPull(draft, replaced, nowMs);
-  if (isReset && options.resends) resend(draft, nowMs);
-  rescueAfterPull(draft, replaced, nowMs);
-  reviewMembership(draft, pull.overlay.rows.keys());
-  forgetSpares(draft);
+  keepSparesAfterPull(delta, replaced, nowMs);
+  if (isReset && options.resends) resend(delta, nowMs);
+  rescueAfterPull(delta, replaced, nowMs);
+  reviewMembership(delta, pull.overlay.rows.keys());
+  forgetSpares(delta);
   // The servers can lose files without a reset, because the cut does not have their keys.
-  if (options.resends && draft.meta.forks !== before.forks) resendFiles(draft);
-  if (options.reading !== undefined) correctTime(draft, options.reading);
-  endLeases(draft, before.syncedAtMs ?? 0);
+  if (options.resends && delta.meta.forks !== before.forks) resendFiles(delta);
+  if (options.reading !== undefined) correctTime(delta, options.reading);
+  endLeases(delta, before.syncedAtMs ?? 0);
   return "done";
 }
 
@@ -99,69 +99,74 @@ function loseSetAside({ overlay, prefixes }: Pull, kept: VersionVector): void {
 }
 
 /** @returns the earlier rows of the records that have changed */
-function installRows(draft: Draft, { overlay, prefixes, runs: more }: Pull): RowsOfRecords {
-  const { copied, runs, ahead, clock } = draft.meta;
+function installRows(delta: StateChanges, { overlay, prefixes, runs: more }: Pull): RowsOfRecords {
+  const { copied, runs, ahead, clock } = delta.meta;
   // An entry stores only the fields that are new objects.
   if (prefixes.length !== copied.length || prefixes.some((prefix) => !copied.includes(prefix)))
-    draft.setMeta({ copied: prefixes });
-  if (more.size > 0) draft.setMeta({ runs: [...runs, ...more].slice(-RUNS_MAX) });
-  if (ahead.length > 0) draft.setMeta({ ahead: ahead.filter(({ dot }) => !clock.covers(dot)) });
-  const edited = draft.editedKeys();
-  const replaced = new RowsOfRecords(draft.meta);
+    delta.setMeta({ copied: prefixes });
+  if (more.size > 0) delta.setMeta({ runs: [...runs, ...more].slice(-RUNS_MAX) });
+  if (ahead.length > 0) delta.setMeta({ ahead: ahead.filter(({ dot }) => !clock.covers(dot)) });
+  const edited = delta.editedKeys();
+  const replaced = new RowsOfRecords(delta.meta);
   for (const [key, versions] of overlay.rows) {
-    const row = draft.row(key);
+    const row = delta.row(key);
     const old = row.versions;
     const isKept = (version: StoredVersion, at: number): boolean =>
       isSameVersion(version, old[at] as StoredVersion) &&
       (version.expiresAtMs ?? version.parts) === undefined;
     if (old.length !== versions.length || !versions.every(isKept)) {
       if (copied.length > 0 && isWithin(prefixes, key)) replaced.add(key, row);
-      draft.setRow(key, { versions });
+      delta.setRow(key, { versions });
     }
-    if (edited.has(key)) forgetFound(draft, key);
+    if (edited.has(key)) forgetFound(delta, key);
   }
   return replaced;
 }
 
-function takeReceipts(draft: Draft, pull: Pull, options: InstallOptions, nowMs: number): void {
+function takeReceipts(
+  delta: StateChanges,
+  pull: Pull,
+  options: InstallOptions,
+  nowMs: number,
+): void {
   const receipts = [...pull.receipts.values()];
   for (const receipt of receipts) {
-    confirm(draft, receipt, options.parts);
-    deleteDuplicates(draft, pull, receipt, nowMs);
+    confirm(delta, receipt, options.parts);
+    deleteDuplicates(delta, pull, receipt, nowMs);
   }
-  const { clock, copied, push: last } = draft.meta;
+  const { clock, copied, push: last } = delta.meta;
   const pulled = CausalContext.of(
     clock,
     receipts.map(({ dot }) => dot),
   );
   const numbers = new Set(receipts.map(({ number }) => number));
-  for (const change of draft.sent()) {
+  for (const change of delta.sent()) {
     const { key, receipt, amount, push = 0 } = change;
     if (receipt === undefined || change.isCopied || !isWithin(copied, key)) continue;
     // Any receipt of an increment's push is enough, because the counter counts duplicates once.
     if (pulled.covers(receipt) || (amount !== undefined && numbers.has(push)))
-      draft.setChange(change, { isCopied: true });
+      delta.setChange(change, { isCopied: true });
   }
-  settle(draft);
+  settle(delta);
   const number = Math.max(...numbers);
-  if (number > last) noticeRestore(draft, { ...options, number });
+  if (number > last) noticeRestore(delta, { ...options, number });
 }
 
 /** A second receipt for a push means that a server which was cut off applied it too. */
-function deleteDuplicates(draft: Draft, pull: Pull, receipt: Receipt, atMs: number): void {
+function deleteDuplicates(delta: StateChanges, pull: Pull, receipt: Receipt, atMs: number): void {
   const { number, print, dot, dots } = receipt;
-  const first = draft.meta.repeats.find((each) => each.number === number);
+  const first = delta.meta.repeats.find((each) => each.number === number);
   if (first === undefined || dotsEqual(first.dot, dot)) return;
-  const isSplit = first.dot.node === draft.meta.node;
+  const isSplit = first.dot.node === delta.meta.node;
   if (!isSplit && first.print !== print) return;
   const written = dots.filter((each) => each !== undefined);
   const duplicates = CausalContext.of(VersionVector.empty, written);
   for (const [key, versions] of pull.overlay.rows) {
     const duplicate = versions.find((each) => duplicates.covers(each.dot));
     // A change of a split batch may have been rejected or discarded since.
-    const isOnly = isSplit && versions.length + draft.row(key).changes.length === 1;
+    const isOnly = isSplit && versions.length + delta.row(key).changes.length === 1;
     if (duplicate === undefined || isOnly) continue;
     const context = CausalContext.empty.add(duplicate.dot);
-    edit(draft, [{ key, context, atMs, isCleanup: true }]);
+    edit(delta, [{ key, context, atMs, isCleanup: true }]);
   }
 }

@@ -10,7 +10,7 @@ import {
 import { decodeVersion } from "@vclock/sdk";
 import { localDot, type Meta } from "../meta.js";
 import { headFinder } from "../records.js";
-import type { Change, Draft, Row, StoredVersion } from "../state.js";
+import type { Change, StateChanges, Row, StoredVersion } from "../state.js";
 import { versionsOf } from "../view.js";
 
 /** One record, just after a pull. */
@@ -50,30 +50,30 @@ export class RowsOfRecords {
    * Adds the values of the device's changes that a pull has brought back. If they were deleted
    * before that pull, no cut has ever had them.
    */
-  addArrived(draft: Draft, sent: readonly Change[]): void {
+  addArrived(delta: StateChanges, sent: readonly Change[]): void {
     for (const change of sent) {
       const { key, serial, value, atMs, expiresAtMs } = change;
       const head = this.#headOf(key);
-      const row = draft.row(key);
+      const row = delta.row(key);
       const isWaiting = row.changes.some((each) => each.serial === serial && !each.isCopied);
       if (head === undefined || value === undefined || isWaiting || row.versions.length > 0)
         continue;
       const before = this.byHead.get(head)?.get(key) ?? row;
-      const version = { dot: localDot(draft.meta, change), value, writtenAtMs: atMs, expiresAtMs };
+      const version = { dot: localDot(delta.meta, change), value, writtenAtMs: atMs, expiresAtMs };
       this.add(key, { ...before, versions: [version] });
     }
   }
 }
 
 /** The removed values come from the record's deletes, or else from what the device had before. */
-export function remainsOf(draft: Draft, pulled: PulledRecord, nowMs: number): Remains {
+export function remainsOf(delta: StateChanges, pulled: PulledRecord, nowMs: number): Remains {
   const { head, before } = pulled;
   // This includes a delete that the device hides as expired.
   const now = assemble(pulled, (key) =>
-    key === head ? draft.row(key).versions : versionsOf(draft.meta, draft.row(key), nowMs),
+    key === head ? delta.row(key).versions : versionsOf(delta.meta, delta.row(key), nowMs),
   );
   const earlier = assemble(pulled, (key) => {
-    const { versions, lost } = before.get(key) ?? draft.row(key);
+    const { versions, lost } = before.get(key) ?? delta.row(key);
     return versions.length > 0
       ? versions
       : lost.flatMap((each) => (each.isSpare ? each.version : []));
@@ -87,16 +87,16 @@ export function remainsOf(draft: Draft, pulled: PulledRecord, nowMs: number): Re
       missing: keptValues(now, false, from),
     };
   // The delete has kept nothing. This device knows which values its own changes have replaced.
-  const removed = liveValues(earlier).filter(({ key }) => !isBeingRemoved(draft, head, key));
+  const removed = liveValues(earlier).filter(({ key }) => !isBeingRemoved(delta, head, key));
   const missing = removed.filter(({ key }) => key === head || !now.reads.has(key));
   return { surviving, removed, missing };
 }
 
 /** Whether the user has removed this field, and not the whole record. */
-function isBeingRemoved(draft: Draft, head: string, key: string): boolean {
-  const last = draft.row(key).changes.at(-1);
+function isBeingRemoved(delta: StateChanges, head: string, key: string): boolean {
+  const last = delta.row(key).changes.at(-1);
   if (last === undefined || last.value !== undefined) return false;
-  return !draft.row(head).changes.some(({ group }) => group[0] === last.group[0]);
+  return !delta.row(head).changes.some(({ group }) => group[0] === last.group[0]);
 }
 
 function assemble(

@@ -13,44 +13,48 @@ import { isEqual } from "@vclock/sdk/internal";
 import { queueWriteBack } from "../outbox/write-back.js";
 import { isOfOwner } from "../owner.js";
 import { hasHead, keyFinder } from "../records.js";
-import type { Draft, Edit, Row, StoredVersion } from "../state.js";
+import type { StateChanges, Edit, Row, StoredVersion } from "../state.js";
 import { encodeValue, versionsOf } from "../view.js";
 import { type PulledRecord, remainsOf, type RowsOfRecords } from "./removed.js";
 import { keepSpares } from "./spares.js";
 
 /** @param replaced the rows that the pull has changed, as they were before it */
-export function rescueAfterPull(draft: Draft, replaced: RowsOfRecords, nowMs: number): void {
-  const keysOf = keyFinder(draft);
+export function rescueAfterPull(delta: StateChanges, replaced: RowsOfRecords, nowMs: number): void {
+  const keysOf = keyFinder(delta);
   for (const [head, before] of replaced.byHead) {
-    if (!lacksHead(draft.row(head))) continue;
+    if (!lacksHead(delta.row(head))) continue;
     const record = { head, keys: keysOf(head), before };
-    if (!isRescuer(draft, record, nowMs)) continue;
-    keepSpares(draft, record, nowMs);
-    rescue(draft, record, "rescue", nowMs);
+    if (!isRescuer(delta, record, nowMs)) continue;
+    keepSpares(delta, record, nowMs);
+    rescue(delta, record, "rescue", nowMs);
   }
 }
 
 /**
  * For a record whose editor and deleter have not rescued it, as apps of earlier releases do not.
  */
-export function rescueAsBystander(draft: Draft, head: string, nowMs: number): void {
-  const keys = keyFinder(draft)(head);
-  if (lacksHead(draft.row(head)) && keys.some((key) => key !== head && isShown(draft, key, nowMs)))
-    rescue(draft, { head, keys, before: new Map() }, "bystander", nowMs);
+export function rescueAsBystander(delta: StateChanges, head: string, nowMs: number): void {
+  const keys = keyFinder(delta)(head);
+  if (lacksHead(delta.row(head)) && keys.some((key) => key !== head && isShown(delta, key, nowMs)))
+    rescue(delta, { head, keys, before: new Map() }, "bystander", nowMs);
 }
 
 /** Whether an edit has survived, and this device has made a change that meets it. */
-function isRescuer(draft: Draft, { head, keys, before }: PulledRecord, nowMs: number): boolean {
-  const fields = keys.filter((key) => key !== head && isShown(draft, key, nowMs));
+function isRescuer(
+  delta: StateChanges,
+  { head, keys, before }: PulledRecord,
+  nowMs: number,
+): boolean {
+  const fields = keys.filter((key) => key !== head && isShown(delta, key, nowMs));
   if (fields.length === 0) return false;
-  const survivors = fields.map((key) => draft.row(key));
-  const headNow = draft.row(head);
+  const survivors = fields.map((key) => delta.row(key));
+  const headNow = delta.row(head);
   const headBefore = before.get(head) ?? headNow;
   const isClearing = headNow.versions.length === 0 && isBeingCleared(survivors, headBefore);
-  const hasOwnVersion = (row: Row): boolean => row.versions.some((each) => isOwn(draft, row, each));
+  const hasOwnVersion = (row: Row): boolean => row.versions.some((each) => isOwn(delta, row, each));
   const isEditor = survivors.some(hasPendingEdit) || (!isClearing && survivors.some(hasOwnVersion));
   const hasSpares = headNow.lost.some(({ isSpare }) => isSpare);
-  return isEditor || hasSpares || [headBefore, headNow].some((row) => hasOwnDelete(draft, row));
+  return isEditor || hasSpares || [headBefore, headNow].some((row) => hasOwnDelete(delta, row));
 }
 
 /** A head with a pending change is looked at when that change has come back in a pull. */
@@ -61,8 +65,8 @@ function lacksHead({ versions, changes }: Row): boolean {
   return !isChanging && !hasHead(versions);
 }
 
-function isShown(draft: Draft, key: string, nowMs: number): boolean {
-  return versionsOf(draft.meta, draft.row(key), nowMs).length > 0;
+function isShown(delta: StateChanges, key: string, nowMs: number): boolean {
+  return versionsOf(delta.meta, delta.row(key), nowMs).length > 0;
 }
 
 /**
@@ -80,13 +84,17 @@ function hasPendingEdit({ changes }: Row): boolean {
   return changes.some(({ value, isCopied }) => value !== undefined && !isCopied);
 }
 
-function hasOwnDelete(draft: Draft, head: Row): boolean {
+function hasOwnDelete(delta: StateChanges, head: Row): boolean {
   const isDelete = head.changes.some(({ value, isCleanup }) => value === undefined && !isCleanup);
-  return isDelete || head.versions.some((each) => each.expiresAtMs && isOwn(draft, head, each));
+  return isDelete || head.versions.some((each) => each.expiresAtMs && isOwn(delta, head, each));
 }
 
 /** Whether this device wrote it. Other devices of the same user would only add equal values. */
-function isOwn({ meta, base }: Draft, { aliases, changes }: Row, version: StoredVersion): boolean {
+function isOwn(
+  { meta, base }: StateChanges,
+  { aliases, changes }: Row,
+  version: StoredVersion,
+): boolean {
   // A restore can bring back a version whose dot the device has forgotten.
   if (meta.resets !== base.meta.resets && isOfOwner(meta.owner, version)) return true;
   return [...aliases, ...changes].some(({ dot }) => dot && dotsEqual(dot, version.dot));
@@ -97,17 +105,17 @@ function isOwn({ meta, base }: Draft, { aliases, changes }: Row, version: Stored
  * them. The copies replace nothing, so the survivors keep their authors.
  */
 function rescue(
-  draft: Draft,
+  delta: StateChanges,
   record: PulledRecord,
   by: "rescue" | "bystander",
   nowMs: number,
 ): void {
-  const { surviving, missing } = remainsOf(draft, record, nowMs);
+  const { surviving, missing } = remainsOf(delta, record, nowMs);
   if (!missing.some(({ key }) => key === record.head)) return;
   const editOf = ({ key, value, atMs }: DatedValue): Edit => {
     const { empty: context } = CausalContext;
     return { key, value: encodeValue(value), atMs, context, writeBack: { by } };
   };
   const values = inRounds([...surviving, ...missing], isEqual).flat();
-  queueWriteBack(draft, values.map(editOf));
+  queueWriteBack(delta, values.map(editOf));
 }

@@ -13,7 +13,7 @@ import { groupBy } from "../group-by.js";
 import { localDot } from "../meta.js";
 import { isOfOwner, isOwnLoss } from "../owner.js";
 import { hasHead, headFinder, keyFinder } from "../records.js";
-import type { Draft, Lost, Row } from "../state.js";
+import type { StateChanges, Lost, Row } from "../state.js";
 import { encodeValue, isSameValue, versionsOf } from "../view.js";
 import { type PulledRecord, remainsOf, type RowsOfRecords } from "./removed.js";
 
@@ -21,102 +21,110 @@ import { type PulledRecord, remainsOf, type RowsOfRecords } from "./removed.js";
 export type Need = "own" | "other";
 
 /** Keeps spares for the records that a pull has changed, and in which the user has changes. */
-export function keepSparesAfterPull(draft: Draft, replaced: RowsOfRecords, nowMs: number): void {
-  const keysOf = keyFinder(draft);
+export function keepSparesAfterPull(
+  delta: StateChanges,
+  replaced: RowsOfRecords,
+  nowMs: number,
+): void {
+  const keysOf = keyFinder(delta);
   const hasChanges = (row: Row): boolean =>
-    isPending(row) || row.lost.some((each) => each.isSpare || isOwnLoss(draft.meta, each));
+    isPending(row) || row.lost.some((each) => each.isSpare || isOwnLoss(delta.meta, each));
   for (const [head, before] of replaced.byHead) {
-    if (isWhole(draft, head)) continue;
+    if (isWhole(delta, head)) continue;
     const keys = keysOf(head);
     // A record that is one key cannot fall apart.
-    if (keys.length > 1 && keys.some((key) => hasChanges(draft.row(key))))
-      keepSpares(draft, { head, keys, before }, nowMs);
+    if (keys.length > 1 && keys.some((key) => hasChanges(delta.row(key))))
+      keepSpares(delta, { head, keys, before }, nowMs);
   }
 }
 
 /** Gives spares to the keys that have no value in the cut. */
-export function keepSpares(draft: Draft, record: PulledRecord, nowMs: number): void {
-  const removed = inRounds(remainsOf(draft, record, nowMs).removed, isEqual)
+export function keepSpares(delta: StateChanges, record: PulledRecord, nowMs: number): void {
+  const removed = inRounds(remainsOf(delta, record, nowMs).removed, isEqual)
     .flat()
-    .filter(({ key }) => isEmpty(draft.row(key)))
+    .filter(({ key }) => isEmpty(delta.row(key)))
     .map(({ key, value, atMs }) => ({ key, value: encodeValue(value), atMs }));
   const hasValue = (lost: Lost, { value }: DatedValue<Value>): boolean =>
     isSameValue(lost.version.value, value);
   const isLostAnyway = (dated: DatedValue<Value>): boolean =>
-    withoutSpares(draft.row(dated.key)).some((each) => !each.isReplaced && hasValue(each, dated));
+    withoutSpares(delta.row(dated.key)).some((each) => !each.isReplaced && hasValue(each, dated));
   // After a restore, the device would otherwise have each lost record twice.
   if (removed.every(isLostAnyway)) return;
   for (const [key, values] of groupBy(removed, (each) => each.key)) {
-    const row = draft.row(key);
+    const row = delta.row(key);
     // The app may have the id of an earlier spare.
     const spares = values.map(
       (dated) =>
-        row.lost.find((each) => each.isSpare && hasValue(each, dated)) ?? newSpare(draft, dated),
+        row.lost.find((each) => each.isSpare && hasValue(each, dated)) ?? newSpare(delta, dated),
     );
-    draft.setRow(key, { lost: [...withoutSpares(row), ...spares] });
+    delta.setRow(key, { lost: [...withoutSpares(row), ...spares] });
   }
 }
 
-function newSpare(draft: Draft, { value, atMs }: DatedValue<Value>): Lost {
-  const serial = draft.meta.serial + 1;
-  draft.setMeta({ serial });
-  const version = { dot: localDot(draft.meta, { serial }), value, writtenAtMs: atMs };
+function newSpare(delta: StateChanges, { value, atMs }: DatedValue<Value>): Lost {
+  const serial = delta.meta.serial + 1;
+  delta.setMeta({ serial });
+  const version = { dot: localDot(delta.meta, { serial }), value, writtenAtMs: atMs };
   return { serial, version, context: CausalContext.empty, isSpare: true };
 }
 
 /** Forgets the spares of the records that a step has made whole, or has left without an edit. */
-export function forgetSpares(draft: Draft): void {
-  const headOf = headFinder(draft.meta);
+export function forgetSpares(delta: StateChanges): void {
+  const headOf = headFinder(delta.meta);
   const heads = new Set<string>();
-  for (const [key, { lost }] of draft.rows) {
-    if (lost.length === 0 && draft.base.edited.size === 0) continue;
+  for (const [key, { lost }] of delta.rows) {
+    if (lost.length === 0 && delta.base.edited.size === 0) continue;
     const head = headOf(key);
-    if (head !== undefined && (lost.length > 0 || draft.base.edited.has(head))) heads.add(head);
+    if (head !== undefined && (lost.length > 0 || delta.base.edited.has(head))) heads.add(head);
   }
-  const keysOf = keyFinder(draft);
-  const hasSpares = (key: string): boolean => draft.row(key).lost.some(({ isSpare }) => isSpare);
+  const keysOf = keyFinder(delta);
+  const hasSpares = (key: string): boolean => delta.row(key).lost.some(({ isSpare }) => isSpare);
   for (const head of heads) {
     const keys = keysOf(head);
-    if (!keys.some(hasSpares) || needOf(draft, head, keys) !== "none") continue;
+    if (!keys.some(hasSpares) || needOf(delta, head, keys) !== "none") continue;
     for (const key of keys.filter(hasSpares))
-      draft.setRow(key, { lost: withoutSpares(draft.row(key)) });
+      delta.setRow(key, { lost: withoutSpares(delta.row(key)) });
   }
 }
 
 /** Forgets the spares of a record that the user may not write. */
-export function dropSpares(draft: Draft, head: string): void {
-  for (const key of keyFinder(draft)(head)) {
-    const row = draft.row(key);
-    if (row.lost.some(({ isSpare }) => isSpare)) draft.setRow(key, { lost: withoutSpares(row) });
+export function dropSpares(delta: StateChanges, head: string): void {
+  for (const key of keyFinder(delta)(head)) {
+    const row = delta.row(key);
+    if (row.lost.some(({ isSpare }) => isSpare)) delta.setRow(key, { lost: withoutSpares(row) });
   }
 }
 
 /** Returns a function that says who needs a spare, or another user's lost version. */
-export function needFinder(draft: Draft): (key: string, lost: Lost) => Need | undefined {
-  const headOf = headFinder(draft.meta);
-  const keysOf = keyFinder(draft);
+export function needFinder(delta: StateChanges): (key: string, lost: Lost) => Need | undefined {
+  const headOf = headFinder(delta.meta);
+  const keysOf = keyFinder(delta);
   const needs = new Map<string, ReturnType<typeof needOf>>();
   return (key, { isSpare }) => {
     const head = headOf(key);
-    const row = draft.row(key);
+    const row = delta.row(key);
     const isFilled = isSpare
       ? !isEmpty(row) || withoutSpares(row).length > 0
-      : row.lost.some((each) => isOwnLoss(draft.meta, each));
+      : row.lost.some((each) => isOwnLoss(delta.meta, each));
     if (head === undefined || isFilled || isPending(row)) return undefined;
-    const need = needs.get(head) ?? needOf(draft, head, keysOf(head));
+    const need = needs.get(head) ?? needOf(delta, head, keysOf(head));
     needs.set(head, need);
     return need === "none" || need === "undecided" ? undefined : need;
   };
 }
 
 /** @returns `undecided` if it depends on what becomes of pending changes */
-function needOf(draft: Draft, head: string, keys: readonly string[]): Need | "none" | "undecided" {
-  const { meta } = draft;
-  const headRow = draft.row(head);
-  if (isWhole(draft, head)) return "none";
+function needOf(
+  delta: StateChanges,
+  head: string,
+  keys: readonly string[],
+): Need | "none" | "undecided" {
+  const { meta } = delta;
+  const headRow = delta.row(head);
+  if (isWhole(delta, head)) return "none";
   if (isPending(headRow)) return "undecided";
   if (headRow.lost.length === 0) return "none";
-  const fields = keys.filter((key) => key !== head).map((key) => draft.row(key));
+  const fields = keys.filter((key) => key !== head).map((key) => delta.row(key));
   const hasOwnLoss = ({ lost }: Row): boolean => lost.some((each) => isOwnLoss(meta, each));
   const showsOwnEdit = (row: Row): boolean =>
     versionsOf(meta, row, 0).some((each) => isPending(row) || isOfOwner(meta.owner, each));
@@ -128,9 +136,9 @@ function needOf(draft: Draft, head: string, keys: readonly string[]): Need | "no
 }
 
 /** Whether a record has a head that `resend` will not replace. It then has all fields (C-4). */
-function isWhole(draft: Draft, head: string): boolean {
-  const { versions, lost } = draft.row(head);
-  return hasHead(versions) && !lost.some((each) => isOwnLoss(draft.meta, each));
+function isWhole(delta: StateChanges, head: string): boolean {
+  const { versions, lost } = delta.row(head);
+  return hasHead(versions) && !lost.some((each) => isOwnLoss(delta.meta, each));
 }
 
 /** A record's delete is no value. Only deletes have a TTL. */

@@ -8,7 +8,7 @@ import { memberOf, tagOf } from "@vclock/protocol/internal";
 import { StoreFullError } from "@vclock/sdk";
 import { holdOn, holdsOf } from "../membership/holds.js";
 import type { FileJob, Meta, Owner, UploadedFile } from "../meta.js";
-import type { Change, Draft, Failure } from "../state.js";
+import type { Change, StateChanges, Failure } from "../state.js";
 import { barredUploads, liveJobs } from "./failed.js";
 import { startSweeps } from "./sweeps.js";
 import { forgetUpload } from "./uploaded.js";
@@ -35,110 +35,123 @@ export function jobOf({ files }: Meta, { key }: Pick<FileRef, "key">): FileJob |
 }
 
 /** @param fields `undefined` removes the job */
-export function setJob(draft: Draft, file: FileRef, fields: Partial<FileJob> | undefined): void {
-  const job = jobOf(draft.meta, file);
+export function setJob(
+  delta: StateChanges,
+  file: FileRef,
+  fields: Partial<FileJob> | undefined,
+): void {
+  const job = jobOf(delta.meta, file);
   if (job === undefined) return;
   const changed = fields === undefined ? [] : [{ ...job, ...fields }];
-  draft.setMeta({ files: draft.meta.files.flatMap((each) => (each === job ? changed : [each])) });
+  delta.setMeta({ files: delta.meta.files.flatMap((each) => (each === job ? changed : [each])) });
 }
 
 /**
  * Queues an upload, or a delete, which replaces a queued upload of the file.
  * @param subject the subject of the user's token, which may be newer than what the copy knows
  */
-export function add(draft: Draft, type: FileJob["type"], file: FileRef, subject?: string): void {
-  const earlier = jobOf(draft.meta, file);
-  setJob(draft, file, undefined);
+export function add(
+  delta: StateChanges,
+  type: FileJob["type"],
+  file: FileRef,
+  subject?: string,
+): void {
+  const earlier = jobOf(delta.meta, file);
+  setJob(delta, file, undefined);
   if (earlier?.type === "upload" && earlier.sent === undefined) return;
-  const { files, owner: known, resets } = draft.meta;
+  const { files, owner: known, resets } = delta.meta;
   if (files.length >= JOBS_MAX) {
     const hint = "Wait for files.synced(), and retry or discard the failed ones.";
     throw new StoreFullError(`${JOBS_MAX} files are waiting`, { detail: "device-full", hint });
   }
   const owner = subject === undefined || subject === known.subject ? known : { subject };
-  forgetUpload(draft, file);
-  append(draft, { type, file, owner, resets });
+  forgetUpload(delta, file);
+  append(delta, { type, file, owner, resets });
 }
 
 /** Queues the upload of a file that the servers have lost. */
-export function addAgain(draft: Draft, { file, owner }: UploadedFile, resentAtMs: number): void {
-  if (jobOf(draft.meta, file) !== undefined) return;
+export function addAgain(
+  delta: StateChanges,
+  { file, owner }: UploadedFile,
+  resentAtMs: number,
+): void {
+  if (jobOf(delta.meta, file) !== undefined) return;
   // It counts as started, so that a delete reaches the servers and the other devices.
-  append(draft, { type: "upload", file, owner, resets: draft.meta.resets, sent: 0, resentAtMs });
+  append(delta, { type: "upload", file, owner, resets: delta.meta.resets, sent: 0, resentAtMs });
 }
 
 /** Starts a guest's jobs over under new keys. @param keys by the old ones */
-export function moveJobs(draft: Draft, keys: ReadonlyMap<string, string>): void {
-  for (const { type, file: former, owner } of draft.meta.files) {
+export function moveJobs(delta: StateChanges, keys: ReadonlyMap<string, string>): void {
+  for (const { type, file: former, owner } of delta.meta.files) {
     const key = keys.get(former.key);
     if (key === undefined) continue;
     const file = { ...former, key };
-    setJob(draft, former, undefined);
-    setJob(draft, file, undefined);
-    forgetUpload(draft, file);
-    append(draft, { type, file, owner, resets: draft.meta.resets });
+    setJob(delta, former, undefined);
+    setJob(delta, file, undefined);
+    forgetUpload(delta, file);
+    append(delta, { type, file, owner, resets: delta.meta.resets });
   }
 }
 
-function append(draft: Draft, job: Omit<FileJob, "serial" | "after">): void {
-  draft.setMeta({ files: [...draft.meta.files, { ...job, ...placeOf(draft, job.file) }] });
+function append(delta: StateChanges, job: Omit<FileJob, "serial" | "after">): void {
+  delta.setMeta({ files: [...delta.meta.files, { ...job, ...placeOf(delta, job.file) }] });
 }
 
 /**
  * Takes over the jobs of a copy whose storage was evicted, after its changes. An upload whose
  * content is gone too then fails, so that the app hears of it.
  */
-export function adoptJobs(draft: Draft, former: Meta): void {
-  for (const job of former.files) if (jobOf(draft.meta, job.file) === undefined) append(draft, job);
+export function adoptJobs(delta: StateChanges, former: Meta): void {
+  for (const job of former.files) if (jobOf(delta.meta, job.file) === undefined) append(delta, job);
 }
 
-export function retry(draft: Draft, file: FileRef): void {
+export function retry(delta: StateChanges, file: FileRef): void {
   const fresh = { error: undefined, isFailed: undefined, isBarred: undefined };
-  if (hasFailed(draft, file)) setJob(draft, file, { ...fresh, ...placeOf(draft, file) });
+  if (hasFailed(delta, file)) setJob(delta, file, { ...fresh, ...placeOf(delta, file) });
 }
 
 /** Forgets a failed job. A sweep deletes what an upload has sent. @returns whether it had failed */
-export function discard(draft: Draft, file: FileRef, wallMs: number): boolean {
-  const job = jobOf(draft.meta, file);
-  if (job === undefined || !hasFailed(draft, file)) return false;
-  setJob(draft, file, undefined);
-  if (job.type === "upload" && job.sent !== undefined) startSweeps(draft, job, 0, wallMs);
+export function discard(delta: StateChanges, file: FileRef, wallMs: number): boolean {
+  const job = jobOf(delta.meta, file);
+  if (job === undefined || !hasFailed(delta, file)) return false;
+  setJob(delta, file, undefined);
+  if (job.type === "upload" && job.sent !== undefined) startSweeps(delta, job, 0, wallMs);
   return true;
 }
 
-export function barUploads(draft: Draft, isMeant: (job: FileJob) => boolean): void {
+export function barUploads(delta: StateChanges, isMeant: (job: FileJob) => boolean): void {
   const bar = (job: FileJob): FileJob => (isMeant(job) ? { ...job, isBarred: true } : job);
-  if (draft.meta.files.some(isMeant)) draft.setMeta({ files: draft.meta.files.map(bar) });
+  if (delta.meta.files.some(isMeant)) delta.setMeta({ files: delta.meta.files.map(bar) });
 }
 
-function hasFailed(draft: Draft, { key }: FileRef): boolean {
-  return pendingOf(draft).some(({ file, isFailed }) => isFailed && file.key === key);
+function hasFailed(delta: StateChanges, { key }: FileRef): boolean {
+  return pendingOf(delta).some(({ file, isFailed }) => isFailed && file.key === key);
 }
 
 /** The position of a new job in the order of the device's changes. */
-function placeOf(draft: Draft, file: FileRef): Pick<FileJob, "serial" | "after"> {
+function placeOf(delta: StateChanges, file: FileRef): Pick<FileJob, "serial" | "after"> {
   const tag = tagOf(file.key);
-  const changes = [...draft.list("changes"), ...draft.list("rejected")];
+  const changes = [...delta.list("changes"), ...delta.list("rejected")];
   const members = changes.filter((change) => isOfMember(change) && tagOf(change.key) === tag);
-  return { serial: draft.meta.serial, after: members.map(({ serial }) => serial) };
+  return { serial: delta.meta.serial, after: members.map(({ serial }) => serial) };
 }
 
 /**
  * Updates the owner of each job, if the copy has learnt more about the user since it was queued.
  */
-export function learnOwner(draft: Draft): void {
-  const { files, owner } = draft.meta;
+export function learnOwner(delta: StateChanges): void {
+  const { files, owner } = delta.meta;
   const isVaguer = ({ subject, user }: Owner): boolean =>
     (subject ?? user) === undefined
       ? (owner.subject ?? owner.user) !== undefined
       : subject === owner.subject && user !== (owner.user ?? user);
-  for (const job of files) if (isVaguer(job.owner)) setJob(draft, job.file, { owner });
+  for (const job of files) if (isVaguer(job.owner)) setJob(delta, job.file, { owner });
 }
 
-export function pendingOf(draft: Draft): PendingJob[] {
-  if (draft.meta.files.length === 0) return [];
-  const barred = barredUploads(draft);
-  return draft.meta.files.map((job) => {
+export function pendingOf(delta: StateChanges): PendingJob[] {
+  if (delta.meta.files.length === 0) return [];
+  const barred = barredUploads(delta);
+  return delta.meta.files.map((job) => {
     const { type, file, sent = 0, error } = job;
     const isBarred = barred.has(job);
     const isFailed = isBarred || job.isFailed === true;
@@ -150,23 +163,23 @@ export function pendingOf(draft: Draft): PendingJob[] {
  * The uploads that may send now. An upload waits for the earlier changes with its tag, and for
  * every change of that tag's other members. It also waits while its space is held (A-11).
  */
-export function freeUploads(draft: Draft): Set<FileJob> {
-  if (draft.meta.files.length === 0) return new Set();
+export function freeUploads(delta: StateChanges): Set<FileJob> {
+  if (delta.meta.files.length === 0) return new Set();
   const firstSerials = new Map<string | undefined, number>();
-  for (const key of draft.editedKeys()) {
-    const [change] = draft.row(key).changes;
+  for (const key of delta.editedKeys()) {
+    const [change] = delta.row(key).changes;
     if (change === undefined) continue;
     const tag = tagOf(key);
-    const isOfOther = isOfMember(change) && memberOf(key) !== draft.meta.owner.user;
+    const isOfOther = isOfMember(change) && memberOf(key) !== delta.meta.owner.user;
     const serial = isOfOther ? 0 : change.serial;
     firstSerials.set(tag, Math.min(serial, firstSerials.get(tag) ?? Infinity));
   }
-  const holds = holdsOf(draft);
+  const holds = holdsOf(delta);
   const isFree = ({ type, file, serial }: FileJob): boolean =>
     type === "upload" &&
     !holdOn(holds, file.key) &&
     serial < (firstSerials.get(tagOf(file.key)) ?? Infinity);
-  return new Set(liveJobs(draft).filter(isFree));
+  return new Set(liveJobs(delta).filter(isFree));
 }
 
 function isOfMember({ key }: Change): boolean {

@@ -6,7 +6,7 @@
  * @see SPEC.md D-16
  */
 import { type FileJob, type FileSweep, type Meta, timeOf } from "../meta.js";
-import type { Draft } from "../state.js";
+import type { StateChanges } from "../state.js";
 
 const DAY_MS = 86_400_000;
 /** The pause before each round. Round 0 is the first delete. */
@@ -24,19 +24,19 @@ export function sweepLeftMs(meta: Meta, sweep: FileSweep, wallMs: number): numbe
 }
 
 export function startSweeps(
-  draft: Draft,
+  delta: StateChanges,
   { file, owner }: FileJob,
   round: number,
   wallMs: number,
 ): void {
-  const { resets } = draft.meta;
-  const deletedAtMs = timeOf(draft.meta, wallMs);
-  planSweep(draft, { file, owner, round, atMs: wallMs, resets, deletedAtMs });
+  const { resets } = delta.meta;
+  const deletedAtMs = timeOf(delta.meta, wallMs);
+  planSweep(delta, { file, owner, round, atMs: wallMs, resets, deletedAtMs });
 }
 
 /** Replaces the file's sweep. After the last round, it only removes it. */
-export function planSweep(draft: Draft, sweep: FileSweep): void {
-  const sweeps = sweepsOf(draft.meta).filter(({ file }) => file.key !== sweep.file.key);
+export function planSweep(delta: StateChanges, sweep: FileSweep): void {
+  const sweeps = sweepsOf(delta.meta).filter(({ file }) => file.key !== sweep.file.key);
   if (sweep.round < PAUSES_MS.length) sweeps.push(sweep);
-  draft.setMeta({ fileSweeps: sweeps.slice(-SWEEPS_MAX) });
+  delta.setMeta({ fileSweeps: sweeps.slice(-SWEEPS_MAX) });
 }

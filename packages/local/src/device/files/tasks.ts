@@ -1,7 +1,7 @@
 /** What to do next for the queue of files, and what each result means. @see SPEC.md D-16 */
 import { isFinal } from "../failure.js";
 import { type FileJob, type FileSweep, type Meta, timeOf, type UploadedFile } from "../meta.js";
-import type { Draft, Failure } from "../state.js";
+import type { StateChanges, Failure } from "../state.js";
 import { addAgain, freeUploads, jobOf, JOBS_MAX, pendingOf, setJob } from "./jobs.js";
 import { planSweep, startSweeps, sweepLeftMs, sweepsOf } from "./sweeps.js";
 import { dueChecks, endCheck, forgetUpload, rememberUpload } from "./uploaded.js";
@@ -38,12 +38,12 @@ export type TaskResult =
  * The tasks that may run now. Those that make room come first. Of the uploads that have exceeded
  * the quota, the smallest comes first.
  */
-export function tasksOf(draft: Draft, wallMs: number, isOutboxAtQuota: boolean): FileTask[] {
-  const pending = pendingOf(draft);
-  const free = freeUploads(draft);
+export function tasksOf(delta: StateChanges, wallMs: number, isOutboxAtQuota: boolean): FileTask[] {
+  const pending = pendingOf(delta);
+  const free = freeUploads(delta);
   const tasks: FileTask[] = [];
   const uploads: FileJob[] = [];
-  for (const [at, job] of draft.meta.files.entries()) {
+  for (const [at, job] of delta.meta.files.entries()) {
     const isFailed = pending[at]?.isFailed === true;
     // The outbox may be waiting for the room of an upload that waits for the outbox.
     const isStuck = isFailed || (isOutboxAtQuota && !free.has(job));
@@ -51,7 +51,7 @@ export function tasksOf(draft: Draft, wallMs: number, isOutboxAtQuota: boolean):
       if (!isFailed) tasks.push({ type: "delete", job });
     } else if (
       job.needsRelease ||
-      mayHaveChunksAgain(draft.meta, job) ||
+      mayHaveChunksAgain(delta.meta, job) ||
       (isStuck && (job.sent ?? 0) > 0)
     ) {
       tasks.push({ type: "release", job });
@@ -59,10 +59,10 @@ export function tasksOf(draft: Draft, wallMs: number, isOutboxAtQuota: boolean):
   }
   const rank = (job: FileJob): number => (isAtQuota(job) ? job.file.size : -1);
   for (const job of uploads.sort((a, b) => rank(a) - rank(b))) tasks.push({ type: "upload", job });
-  for (const job of checksOf(draft.meta)) tasks.push({ type: "check", job });
-  const { resets } = draft.meta;
-  for (const job of sweepsOf(draft.meta))
-    if (sweepLeftMs(draft.meta, job, wallMs) === 0) tasks.push({ type: "sweep", job, resets });
+  for (const job of checksOf(delta.meta)) tasks.push({ type: "check", job });
+  const { resets } = delta.meta;
+  for (const job of sweepsOf(delta.meta))
+    if (sweepLeftMs(delta.meta, job, wallMs) === 0) tasks.push({ type: "sweep", job, resets });
   return tasks;
 }
 
@@ -90,62 +90,72 @@ export function endsTask(failure: Failure): boolean {
 }
 
 /** Stores how much of an upload the servers have. @returns whether it may send its next request */
-export function progressed(draft: Draft, { file }: FileJob, sent: number, resets: number): boolean {
-  const job = jobOf(draft.meta, file);
+export function progressed(
+  delta: StateChanges,
+  { file }: FileJob,
+  sent: number,
+  resets: number,
+): boolean {
+  const job = jobOf(delta.meta, file);
   if (job?.type !== "upload") return false;
-  const mayContinue = draft.meta.resets === resets && freeUploads(draft).has(job);
-  setJob(draft, file, { sent, resets, error: sent > (job.sent ?? 0) ? undefined : job.error });
+  const mayContinue = delta.meta.resets === resets && freeUploads(delta).has(job);
+  setJob(delta, file, { sent, resets, error: sent > (job.sent ?? 0) ? undefined : job.error });
   return mayContinue;
 }
 
 /** Must be stored before any chunk is deleted. @returns whether the release may go on */
-export function releasing(draft: Draft, { file }: FileJob): boolean {
-  if (jobOf(draft.meta, file)?.type !== "upload") return false;
-  setJob(draft, file, { sent: 0, needsRelease: true, releasedIn: draft.meta.runs.at(-1) ?? "" });
+export function releasing(delta: StateChanges, { file }: FileJob): boolean {
+  if (jobOf(delta.meta, file)?.type !== "upload") return false;
+  setJob(delta, file, { sent: 0, needsRelease: true, releasedIn: delta.meta.runs.at(-1) ?? "" });
   return true;
 }
 
-export function finish(draft: Draft, task: FileTask, result: TaskResult, wallMs: number): void {
+export function finish(
+  delta: StateChanges,
+  task: FileTask,
+  result: TaskResult,
+  wallMs: number,
+): void {
   if (result.type === "interrupted") return;
   const isOver = result.type !== "error" || endsTask(result.failure);
-  if (task.type === "sweep") return swept(draft, task, result, wallMs);
-  if (task.type === "check") return checked(draft, task.job, result, wallMs);
+  if (task.type === "sweep") return swept(delta, task, result, wallMs);
+  if (task.type === "check") return checked(delta, task.job, result, wallMs);
   const { file, type } = task.job;
   // The app may have replaced the job.
-  const job = jobOf(draft.meta, file);
+  const job = jobOf(delta.meta, file);
   if (job?.type !== type) return;
   if (task.type === "release") {
     // After a final error, another release would fail too.
     const releasedIn = result.type === "error" ? undefined : job.releasedIn;
-    if (isOver) setJob(draft, file, { sent: 0, needsRelease: undefined, releasedIn });
+    if (isOver) setJob(delta, file, { sent: 0, needsRelease: undefined, releasedIn });
   } else if (result.type === "error") {
     const needsRelease = result.failure.detail === "quota" || undefined;
-    setJob(draft, file, { error: result.failure, isFailed: isOver, needsRelease });
+    setJob(delta, file, { error: result.failure, isFailed: isOver, needsRelease });
   } else if (result.type === "deleted") {
     // The other device may have missed the last chunks.
-    setJob(draft, file, { type: "delete", sent: 0, error: undefined });
-    forgetUpload(draft, file);
+    setJob(delta, file, { type: "delete", sent: 0, error: undefined });
+    forgetUpload(delta, file);
   } else {
-    setJob(draft, file, undefined);
-    if (type === "delete") startSweeps(draft, job, 1, wallMs);
-    else rememberUpload(draft, job);
+    setJob(delta, file, undefined);
+    if (type === "delete") startSweeps(delta, job, 1, wallMs);
+    else rememberUpload(delta, job);
   }
 }
 
-function swept(draft: Draft, task: SweepTask, result: TaskResult, wallMs: number): void {
+function swept(delta: StateChanges, task: SweepTask, result: TaskResult, wallMs: number): void {
   const { job, resets } = task;
   if (result.type === "restored" || (result.type === "error" && endsTask(result.failure)))
-    return planSweep(draft, { ...job, round: Infinity });
+    return planSweep(delta, { ...job, round: Infinity });
   // It stays due, behind the others.
-  if (result.type === "error") return planSweep(draft, job);
+  if (result.type === "error") return planSweep(delta, job);
   // The round after a reset is an extra one.
   const round = job.resets === resets ? job.round + 1 : job.round;
-  planSweep(draft, { ...job, round, atMs: wallMs, resets });
+  planSweep(delta, { ...job, round, atMs: wallMs, resets });
 }
 
-function checked(draft: Draft, job: UploadedFile, result: TaskResult, wallMs: number): void {
+function checked(delta: StateChanges, job: UploadedFile, result: TaskResult, wallMs: number): void {
   if (result.type === "error" && !endsTask(result.failure)) return;
-  if (!endCheck(draft, job)) return;
-  if (result.type === "deleted") forgetUpload(draft, job.file);
-  if (result.type === "lost") addAgain(draft, job, timeOf(draft.meta, wallMs));
+  if (!endCheck(delta, job)) return;
+  if (result.type === "deleted") forgetUpload(delta, job.file);
+  if (result.type === "lost") addAgain(delta, job, timeOf(delta.meta, wallMs));
 }

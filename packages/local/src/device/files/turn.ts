@@ -1,6 +1,6 @@
 /** Which tab works on the queue of files. @see SPEC.md D-16 */
 import type { Meta } from "../meta.js";
-import type { Draft } from "../state.js";
+import type { StateChanges } from "../state.js";
 
 /** A tab that has not renewed its turn for this long has ended, or is frozen. */
 export const TURN_MS = 5_000;
@@ -13,17 +13,17 @@ export function turnLeftMs({ fileTurn }: Meta, tab: string, wallMs: number): num
 }
 
 /** @returns `false` if another tab has the turn */
-export function takeTurn(draft: Draft, tab: string, wallMs: number): boolean {
-  if (turnLeftMs(draft.meta, tab, wallMs) > 0) return false;
-  draft.setMeta({ fileTurn: { tab, atMs: wallMs } });
+export function takeTurn(delta: StateChanges, tab: string, wallMs: number): boolean {
+  if (turnLeftMs(delta.meta, tab, wallMs) > 0) return false;
+  delta.setMeta({ fileTurn: { tab, atMs: wallMs } });
   return true;
 }
 
 /** @returns `false` if another tab has had the turn since, and so may have changed a job */
-export function renewTurn(draft: Draft, tab: string, wallMs: number): boolean {
-  return draft.meta.fileTurn?.tab === tab && takeTurn(draft, tab, wallMs);
+export function renewTurn(delta: StateChanges, tab: string, wallMs: number): boolean {
+  return delta.meta.fileTurn?.tab === tab && takeTurn(delta, tab, wallMs);
 }
 
-export function endTurn(draft: Draft, tab: string): void {
-  if (draft.meta.fileTurn?.tab === tab) draft.setMeta({ fileTurn: undefined });
+export function endTurn(delta: StateChanges, tab: string): void {
+  if (delta.meta.fileTurn?.tab === tab) delta.setMeta({ fileTurn: undefined });
 }

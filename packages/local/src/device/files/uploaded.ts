@@ -6,32 +6,32 @@
  */
 import type { FileJob, Meta, UploadedFile } from "../meta.js";
 import { mayActFor } from "../owner.js";
-import type { Draft } from "../state.js";
+import type { StateChanges } from "../state.js";
 
 const UPLOADED_MAX = 500;
 
-export function rememberUpload(draft: Draft, { file, owner, resets }: FileJob): void {
-  forgetUpload(draft, file);
+export function rememberUpload(delta: StateChanges, { file, owner, resets }: FileJob): void {
+  forgetUpload(delta, file);
   // The upload may have ended just before a restore.
-  const checks = resets === draft.meta.resets ? undefined : 1;
-  const { filesUploaded = [] } = draft.meta;
-  draft.setMeta({
+  const checks = resets === delta.meta.resets ? undefined : 1;
+  const { filesUploaded = [] } = delta.meta;
+  delta.setMeta({
     filesUploaded: [...filesUploaded, { file, owner, checks }].slice(-UPLOADED_MAX),
   });
 }
 
-export function forgetUpload(draft: Draft, file: FileJob["file"]): void {
-  const { filesUploaded = [] } = draft.meta;
+export function forgetUpload(delta: StateChanges, file: FileJob["file"]): void {
+  const { filesUploaded = [] } = delta.meta;
   const kept = filesUploaded.filter((each) => each.file.key !== file.key);
-  if (kept.length < filesUploaded.length) draft.setMeta({ filesUploaded: kept });
+  if (kept.length < filesUploaded.length) delta.setMeta({ filesUploaded: kept });
 }
 
 /** Asks for a check of each of the user's files. */
-export function resendFiles(draft: Draft): void {
-  const { filesUploaded = [], owner } = draft.meta;
+export function resendFiles(delta: StateChanges): void {
+  const { filesUploaded = [], owner } = delta.meta;
   const ask = (each: UploadedFile): UploadedFile =>
     mayActFor(each.owner, owner) ? { ...each, checks: (each.checks ?? 0) + 1 } : each;
-  if (filesUploaded.length > 0) draft.setMeta({ filesUploaded: filesUploaded.map(ask) });
+  if (filesUploaded.length > 0) delta.setMeta({ filesUploaded: filesUploaded.map(ask) });
 }
 
 /** Those of a device's previous user wait until that user is back. */
@@ -40,11 +40,11 @@ export function dueChecks({ filesUploaded = [], owner }: Meta): UploadedFile[] {
 }
 
 /** @returns `false` if the file was deleted meanwhile, or needs another check */
-export function endCheck(draft: Draft, { file, checks }: UploadedFile): boolean {
-  const { filesUploaded = [] } = draft.meta;
+export function endCheck(delta: StateChanges, { file, checks }: UploadedFile): boolean {
+  const { filesUploaded = [] } = delta.meta;
   const found = filesUploaded.find((each) => each.file.key === file.key && each.checks === checks);
   if (found === undefined) return false;
   const ended = { ...found, checks: undefined };
-  draft.setMeta({ filesUploaded: filesUploaded.map((each) => (each === found ? ended : each)) });
+  delta.setMeta({ filesUploaded: filesUploaded.map((each) => (each === found ? ended : each)) });
   return true;
 }

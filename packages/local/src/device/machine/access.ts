@@ -8,7 +8,7 @@ import type { ChangesReply, ChangesRequest } from "@vclock/protocol";
 import { spaceKeyOf } from "@vclock/protocol/internal";
 import { activeOf, sessionOf, wantedOf } from "../meta.js";
 import { allow, isWorthRetrying, refuse, revoke } from "../prefixes.js";
-import type { Draft, Failure } from "../state.js";
+import type { StateChanges, Failure } from "../state.js";
 import type { Answer } from "./connection.js";
 import { Backoff, type Core } from "./core.js";
 import { type Connector, type Request, SIGNED_OUT } from "./connector.js";
@@ -81,7 +81,7 @@ export class Access {
       const due = meta.refused
         .filter((each) => isWorthRetrying(each, wallMs))
         .map(({ prefix }) => prefix);
-      if (due.length > 0) this.#core.store((draft) => allow(draft, due));
+      if (due.length > 0) this.#core.store((delta) => allow(delta, due));
     }
     const [group] = this.#groups;
     this.#isBehind &&= group !== undefined;
@@ -99,7 +99,7 @@ export class Access {
 
   #answered(group: readonly string[], answer: Answer<ChangesReply>): void {
     const isDenied = answer.type === "error" && answer.failure.detail === "no-permission";
-    if (answer.type === "reply") return this.#decide((draft) => allow(draft, group));
+    if (answer.type === "reply") return this.#decide((delta) => allow(delta, group));
     if (isDenied && group.length === 1) return this.#deny(group[0] as string, answer);
     this.#isBehind ||=
       answer.type === "error" && ["VC_BEHIND", "VC_LOST"].includes(answer.failure.code);
@@ -119,11 +119,11 @@ export class Access {
     const isCertain = this.#connector.isSignedIn && !isNoMember && !(isSpace && this.#isBehind);
     this.#retryAtMs = isSpace ? nowMs + this.#spaceRetryMs : nowMs + RETRY_MS;
     this.#needsSignIn = this.#connector.maySignIn && wantedOf(meta).includes(prefix);
-    if (isCertain) this.#decide((draft) => revoke(draft, prefix, failure, wallMs));
-    else this.#decide((draft) => refuse(draft, { prefix, state: "denied", atMs: wallMs }));
+    if (isCertain) this.#decide((delta) => revoke(delta, prefix, failure, wallMs));
+    else this.#decide((delta) => refuse(delta, { prefix, state: "denied", atMs: wallMs }));
   }
 
-  #decide(step: (draft: Draft) => void): void {
+  #decide(step: (delta: StateChanges) => void): void {
     this.#backoff.reset();
     this.#core.store(step, () => {
       this.#isBusy = false;

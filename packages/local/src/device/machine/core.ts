@@ -1,6 +1,6 @@
 /** What all parts of the machine share: the state, the time, and the effects of this step. */
 import type { Meta } from "../meta.js";
-import type { Draft, Failure, Source, State } from "../state.js";
+import type { StateChanges, Failure, Source, State } from "../state.js";
 import type { Effect, MachineConfig, Now, Outcome } from "./io.js";
 
 const BACKOFF_MS_FIRST = 100;
@@ -70,7 +70,7 @@ export class Core implements Source {
   }
 
   /** @param done gets `undefined` if the step could not be stored */
-  store<R>(step: (draft: Draft) => R, done?: (result: R | undefined) => void): void {
+  store<R>(step: (delta: StateChanges) => R, done?: (result: R | undefined) => void): void {
     const id = this.nextId();
     this.#storing.set(id, ({ result }) => done?.(result));
     this.effects.push({ type: "store", id, step });

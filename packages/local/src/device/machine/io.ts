@@ -1,6 +1,6 @@
 /** What the machine that syncs a device takes, and what it asks its caller to do. */
 import type { ServerHello } from "@vclock/protocol";
-import type { Draft, Failure } from "../state.js";
+import type { StateChanges, Failure } from "../state.js";
 
 export interface MachineConfig {
   /** How many addresses the device has. */
@@ -82,7 +82,7 @@ export type Effect =
   | { readonly type: "send"; readonly frame: Uint8Array }
   | { readonly type: "close" }
   /** Runs a step, after those before it. The input `stored` must follow. */
-  | { readonly type: "store"; readonly id: number; readonly step: (draft: Draft) => unknown }
+  | { readonly type: "store"; readonly id: number; readonly step: (delta: StateChanges) => unknown }
   /** Ends a `wait`. */
   | { readonly type: "synced"; readonly id: number; readonly failure: Failure | undefined };
 

@@ -5,7 +5,7 @@
  * @see SPEC.md D-12
  */
 import { admitted, mayActFor, signIn, turnedAway } from "../owner.js";
-import type { Draft } from "../state.js";
+import type { StateChanges } from "../state.js";
 import type { Connection } from "./connection.js";
 import type { Core } from "./core.js";
 
@@ -32,12 +32,12 @@ export class OwnerGuard {
   tookToken(subject: string, isFirst: boolean): void {
     const { config, meta } = this.#core;
     const serial = (isFirst ? config.openedAt : undefined) ?? Infinity;
-    if (subject !== meta.owner.subject) this.#store((draft) => signIn(draft, subject, serial));
+    if (subject !== meta.owner.subject) this.#store((delta) => signIn(delta, subject, serial));
   }
 
   /** A server has refused the token. */
   turnedAway(subject: string): void {
-    this.#store((draft) => turnedAway(draft, subject));
+    this.#store((delta) => turnedAway(delta, subject));
   }
 
   /** Makes the connection's user the owner. @returns `false` if another's changes are pending */
@@ -46,11 +46,11 @@ export class OwnerGuard {
     if (!mayActFor(meta.owner, user) && state.pendingCount > 0) return false;
     const { subject, user: name } = meta.owner;
     const isKnown = user.subject === subject && (user.user ?? name) === name;
-    if (isSignedIn && !isKnown) this.#store((draft) => admitted(draft, user));
+    if (isSignedIn && !isKnown) this.#store((delta) => admitted(delta, user));
     return true;
   }
 
-  #store(step: (draft: Draft) => void): void {
+  #store(step: (delta: StateChanges) => void): void {
     this.#storing++;
     this.#core.store(step, () => this.#storing--);
   }

@@ -10,7 +10,7 @@ import {
 import { DEVICES, STREAMS, unpackViews } from "@vclock/protocol/internal";
 import { expect, it } from "vitest";
 import { firstMeta } from "../meta.js";
-import { Draft, State } from "../state.js";
+import { StateChanges, State } from "../state.js";
 import type { Input } from "./io.js";
 import { Machine } from "./machine.js";
 
@@ -36,9 +36,9 @@ function deviceAtSite(capabilities: readonly string[]) {
       if (effect.type === "dial") input({ type: "opened", hello });
       if (effect.type === "send") lastId = Math.max(lastId, idOf(effect.frame));
       if (effect.type !== "store") continue;
-      const draft = new Draft(state);
-      const result = effect.step(draft);
-      state.apply(draft);
+      const delta = new StateChanges(state);
+      const result = effect.step(delta);
+      state.apply(delta);
       input({ type: "stored", id: effect.id, outcome: { result } });
     }
   };

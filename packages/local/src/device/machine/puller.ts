@@ -384,7 +384,7 @@ export class Puller {
     const prefix = prefixes[sizes.indexOf(Math.max(...sizes))] as string;
     this.#isBusy = true;
     this.#core.store(
-      (draft) => refuse(draft, { prefix, state: "too-large", atMs: wallMs }),
+      (delta) => refuse(delta, { prefix, state: "too-large", atMs: wallMs }),
       () => (this.#isBusy = false),
     );
   }
@@ -465,7 +465,7 @@ export class Puller {
     this.#endPages();
     const { answered } = this;
     this.#core.store(
-      (draft) => install(draft, pull, options),
+      (delta) => install(delta, pull, options),
       (outcome) => {
         this.#isBusy = false;
         if (outcome === "stale") return this.discard();

@@ -16,7 +16,7 @@ import { nextAttempt, type Round } from "../outbox/quota.js";
 import { refused, splitBatch } from "../outbox/refusal.js";
 import { unsentMembership } from "../outbox/removals.js";
 import { mayActFor } from "../owner.js";
-import type { Draft, Failure } from "../state.js";
+import type { StateChanges, Failure } from "../state.js";
 import type { Connection } from "./connection.js";
 import { Backoff, type Core } from "./core.js";
 import { type Connector, SIGNED_OUT } from "./connector.js";
@@ -138,10 +138,10 @@ export class Pusher {
     const round = this.#round;
     this.#isBusy = true;
     core.store(
-      (draft) =>
-        this.#prepare(draft, connection, id, round, {
+      (delta) =>
+        this.#prepare(delta, connection, id, round, {
           ...options,
-          nowMs: timeOf(draft.meta, wallMs),
+          nowMs: timeOf(delta.meta, wallMs),
         }),
       (sent) => {
         this.#isBusy = false;
@@ -164,32 +164,32 @@ export class Pusher {
   }
 
   #prepare(
-    draft: Draft,
+    delta: StateChanges,
     connection: Connection,
     id: number,
     round: Round | undefined,
     options: PushOptions,
   ): Sent | undefined {
-    if (!mayActFor(draft.meta.owner, connection.user)) return undefined;
+    if (!mayActFor(delta.meta.owner, connection.user)) return undefined;
     const limits = { parts: options.parts, valueBytesMax: this.#core.config.valueBytesMax };
-    const attempt = round && nextAttempt(draft, round, limits);
+    const attempt = round && nextAttempt(delta, round, limits);
     const chosen = round && (attempt?.changes ?? []);
     const { timeoutMs } = this.#core.config;
     const encode = (push: Push): Uint8Array =>
       encodeRequest({ ...push, id, timeoutMs, isKept: true });
-    const push = nextPush(draft, { ...options, chosen });
+    const push = nextPush(delta, { ...options, chosen });
     if (push === undefined) return undefined;
     const first = encode(push);
     const isLong = this.#transmitter.needsPieces(connection, first);
     // The last piece may be sent again, so a long push is a repeat from the start.
-    const frame = isLong ? encode(nextPush(draft, options) as Push) : first;
-    const changes = inFlight(draft);
+    const frame = isLong ? encode(nextPush(delta, options) as Push) : first;
+    const changes = inFlight(delta);
     const lastSerial = changes.at(-1)?.serial ?? 0;
     return {
       id,
       frame,
       reply: "writeReply",
-      meta: draft.meta,
+      meta: delta.meta,
       push,
       isBatch: isBatch(changes),
       lastSerial,
@@ -224,7 +224,7 @@ export class Pusher {
         message: `${hello.name} sent no receipt`,
       });
     const arrival = { parts, user: hello.user, nowMs: timeOf(meta, this.#core.wallMs) };
-    this.#core.store((draft) => acknowledged(draft, meta, receipt, arrival));
+    this.#core.store((delta) => acknowledged(delta, meta, receipt, arrival));
     this.error = undefined;
     this.#backoff.reset();
   }
@@ -236,7 +236,7 @@ export class Pusher {
     const isDenied = detail === "no-permission";
     if (detail === "id-reused") {
       const writer = core.randomId();
-      core.store((draft) => isInFlight(draft.meta, meta) && takeWriter(draft, writer));
+      core.store((delta) => isInFlight(delta.meta, meta) && takeWriter(delta, writer));
     } else if (isDenied && this.#connector.maySignIn) {
       this.#deniedOn = connection;
       this.#pause(SIGNED_OUT);
@@ -246,18 +246,18 @@ export class Pusher {
     } else if (sent.isBatch && refusesReserved(failure)) {
       // The server is older, or has passed the push on to an older one.
       connection.takesBatches = false;
-      core.store((draft) => splitBatch(draft, meta, failure, atMs));
+      core.store((delta) => splitBatch(delta, meta, failure, atMs));
     } else if (isDenied || isFinal(failure)) {
-      core.store((draft) => {
-        const changes = [...inFlight(draft), ...unsentMembership(draft)];
-        refused(draft, meta, failure, atMs);
-        afterRefusal(draft, changes);
+      core.store((delta) => {
+        const changes = [...inFlight(delta), ...unsentMembership(delta)];
+        refused(delta, meta, failure, atMs);
+        afterRefusal(delta, changes);
       });
     } else if (detail === "quota") {
       this.error = failure;
       this.#isBusy = true;
       core.store(
-        (draft) => refused(draft, meta, failure, atMs),
+        (delta) => refused(delta, meta, failure, atMs),
         (blocked) => {
           this.#isBusy = false;
           if (blocked !== undefined)

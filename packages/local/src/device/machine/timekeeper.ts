@@ -70,7 +70,7 @@ export class Timekeeper {
     const offsetMs = offsetAfter(meta, reading);
     // The offset is the same if the clock went wrong, and was corrected.
     if (offsetMs !== meta.time?.offsetMs || (isFirst && state.pendingCount > 0))
-      this.#core.store((draft) => correctTime(draft, reading));
+      this.#core.store((delta) => correctTime(delta, reading));
     return now.wallMs + offsetMs;
   }
 
@@ -80,7 +80,7 @@ export class Timekeeper {
     if (this.#isMarking || !this.#isMarkDue() || !core.mayStore) return;
     this.#isMarking = true;
     core.store(
-      (draft) => addMark(draft, core.now),
+      (delta) => addMark(delta, core.now),
       () => (this.#isMarking = false),
     );
   }

@@ -15,7 +15,7 @@ import {
 } from "@vclock/protocol/internal";
 import { stemOf } from "../outbox/dependencies.js";
 import { goesFirst, isRemoval } from "../outbox/removals.js";
-import { type Change, Draft, type Failure, groupsOf, type State } from "../state.js";
+import { type Change, StateChanges, type Failure, groupsOf, type State } from "../state.js";
 import { awaitedJobs } from "./leaving.js";
 import { lostRole } from "./losses.js";
 
@@ -28,16 +28,16 @@ type Hold = Failure | typeof FOR_FILES;
 /** The reason for each held space. */
 export type Holds = ReadonlyMap<string, Failure>;
 
-export function holdsOf(draft: Draft): Holds {
+export function holdsOf(delta: StateChanges): Holds {
   const holds = new Map<string, Failure>();
-  for (const key of draft.membershipKeys()) {
-    const member = draft.row(key).lost.length > 0 ? memberOf(key) : undefined;
+  for (const key of delta.membershipKeys()) {
+    const member = delta.row(key).lost.length > 0 ? memberOf(key) : undefined;
     if (member === undefined) continue;
     const { space, owner } = spaceKeyOf(key) as SpaceKey;
-    if (member !== draft.meta.owner.user) {
-      if (lacksRemoval(draft, key) && !holds.has(space))
+    if (member !== delta.meta.owner.user) {
+      if (lacksRemoval(delta, key) && !holds.has(space))
         holds.set(space, lostRemoval(member, space));
-    } else if (member !== owner && lacksRole(draft, key, space))
+    } else if (member !== owner && lacksRole(delta, key, space))
       holds.set(space, lostOwnRole(member, space));
   }
   return holds;
@@ -53,19 +53,19 @@ export function holdOn(holds: Holds, key: string): Failure | undefined {
 }
 
 export function isHeld(state: State, key: string): boolean {
-  return holdOn(holdsOf(new Draft(state)), key) !== undefined;
+  return holdOn(holdsOf(new StateChanges(state)), key) !== undefined;
 }
 
 /** The unsent groups that may be sent, oldest first. Lazy. */
-export function* freeGroups(draft: Draft): Generator<Group> {
-  for (const [group, hold] of withHolds(draft)) if (hold === undefined) yield group;
+export function* freeGroups(delta: StateChanges): Generator<Group> {
+  for (const [group, hold] of withHolds(delta)) if (hold === undefined) yield group;
 }
 
 /** The serials of the held changes, each with its error if it has one. */
-export function heldChanges(draft: Draft): Map<number, Failure | undefined> {
+export function heldChanges(delta: StateChanges): Map<number, Failure | undefined> {
   const held = new Map<number, Failure | undefined>();
-  if (holdsOf(draft).size + awaitedJobs(draft).size === 0) return held;
-  for (const [group, hold] of withHolds(draft))
+  if (holdsOf(delta).size + awaitedJobs(delta).size === 0) return held;
+  for (const [group, hold] of withHolds(delta))
     for (const { serial } of group) if (hold !== undefined) held.set(serial, errorOf(hold));
   return held;
 }
@@ -73,17 +73,17 @@ export function heldChanges(draft: Draft): Map<number, Failure | undefined> {
 /** Whether the outbox has a change that may be sent. */
 export function hasFreeChanges(state: State): boolean {
   if (state.editedMembers.size === 0) return state.unsent.size > 0;
-  return freeGroups(new Draft(state)).next().done !== true;
+  return freeGroups(new StateChanges(state)).next().done !== true;
 }
 
 /** Why the oldest held change or upload waits. */
 export function firstHold(state: State): Failure | undefined {
   const { editedMembers, unsent, meta } = state;
   if (editedMembers.size === 0 || unsent.size + meta.files.length === 0) return undefined;
-  const draft = new Draft(state);
-  const holds = holdsOf(draft);
-  if (holds.size + awaitedJobs(draft).size === 0) return undefined;
-  for (const [, hold] of withHolds(draft)) if (errorOf(hold)) return errorOf(hold);
+  const delta = new StateChanges(state);
+  const holds = holdsOf(delta);
+  if (holds.size + awaitedJobs(delta).size === 0) return undefined;
+  for (const [, hold] of withHolds(delta)) if (errorOf(hold)) return errorOf(hold);
   const uploads = meta.files.filter(({ type }) => type === "upload");
   return uploads.map(({ file }) => holdOn(holds, file.key)).find(Boolean);
 }
@@ -92,9 +92,9 @@ function errorOf(hold: Hold | undefined): Failure | undefined {
   return hold === FOR_FILES ? undefined : hold;
 }
 
-function* withHolds(draft: Draft): Generator<[Group, Hold | undefined]> {
-  const holds = holdsOf(draft);
-  const awaited = awaitedJobs(draft);
+function* withHolds(delta: StateChanges): Generator<[Group, Hold | undefined]> {
+  const holds = holdsOf(delta);
+  const awaited = awaitedJobs(delta);
   // A held group can have keys outside its space. Later changes of those may build on it.
   const byStem = new Map<string, Hold>();
   const forFiles = ({ serial }: Change): Hold | undefined => {
@@ -109,7 +109,7 @@ function* withHolds(draft: Draft): Generator<[Group, Hold | undefined]> {
     byStem.get(stemOf(change.key)) ??
     bySeries.get(change.series) ??
     forFiles(change);
-  for (const group of groupsOf(draft.unsent())) {
+  for (const group of groupsOf(delta.unsent())) {
     const hold = holds.size + awaited.size === 0 ? undefined : group.map(holdOf).find(Boolean);
     for (const { key, series, serial } of group) {
       if (hold === undefined || holdOn(holds, key) !== undefined) continue;
@@ -122,24 +122,24 @@ function* withHolds(draft: Draft): Generator<[Group, Hold | undefined]> {
 }
 
 /** A removal in the outbox needs no hold, because nothing overtakes it. */
-function lacksRemoval(draft: Draft, key: string): boolean {
-  const { lost, changes } = draft.row(key);
+function lacksRemoval(delta: StateChanges, key: string): boolean {
+  const { lost, changes } = delta.row(key);
   const isLost = lost.some((each) => lostRole(each) === "none" && !each.isChoice);
   return (
     isLost &&
-    !changes.some((change) => goesFirst(draft.meta, change) && isRemoval(draft.meta, change))
+    !changes.some((change) => goesFirst(delta.meta, change) && isRemoval(delta.meta, change))
   );
 }
 
 /** Whether the servers would refuse changes that the user's lost role allows. */
-function lacksRole(draft: Draft, key: string, space: string): boolean {
-  const { lost, versions } = draft.row(key);
+function lacksRole(delta: StateChanges, key: string, space: string): boolean {
+  const { lost, versions } = delta.row(key);
   const role = weakestRole(versions) ?? "none";
   if (!lost.some((each) => isWeaker(role, lostRole(each)))) return false;
   // A writer needs the lost role only to manage the members.
   const isPending = (each: string): boolean =>
-    each !== key && each.startsWith(space) && draft.row(each).changes.length > 0;
-  return role !== "writer" || [...draft.membershipKeys()].some(isPending);
+    each !== key && each.startsWith(space) && delta.row(each).changes.length > 0;
+  return role !== "writer" || [...delta.membershipKeys()].some(isPending);
 }
 
 function lostRemoval(member: string, space: string): Failure {

@@ -8,14 +8,14 @@ import { isWeaker, memberOf, roleIn, spaceKeyOf } from "@vclock/protocol/interna
 import { liveJobs } from "../files/failed.js";
 import type { FileJob } from "../meta.js";
 import { isRestriction, unsentMembership } from "../outbox/removals.js";
-import type { Change, Draft } from "../state.js";
+import type { Change, StateChanges } from "../state.js";
 
 /** The jobs that each such change waits for, by its serial. */
-export function awaitedJobs(draft: Draft): Map<number, FileJob[]> {
+export function awaitedJobs(delta: StateChanges): Map<number, FileJob[]> {
   const awaited = new Map<number, FileJob[]>();
-  if (draft.meta.files.length === 0) return awaited;
-  const { user } = draft.meta.owner;
-  const changes = unsentMembership(draft).filter(({ key }) => memberOf(key) !== undefined);
+  if (delta.meta.files.length === 0) return awaited;
+  const { user } = delta.meta.owner;
+  const changes = unsentMembership(delta).filter(({ key }) => memberOf(key) !== undefined);
   for (const change of changes.filter((each) => memberOf(each.key) === user && endsWriting(each))) {
     const space = spaceKeyOf(change.key)?.space;
     const isInSpace = ({ key }: { readonly key: string }): boolean =>
@@ -23,7 +23,7 @@ export function awaitedJobs(draft: Draft): Map<number, FileJob[]> {
     const later = changes.filter((each) => each.serial >= change.serial && isInSpace(each));
     // The uploads wait for these in turn (D-16).
     if (later.some(({ key }) => key !== change.key)) continue;
-    const jobs = liveJobs(draft).filter((job) => job.serial < change.serial && isInSpace(job.file));
+    const jobs = liveJobs(delta).filter((job) => job.serial < change.serial && isInSpace(job.file));
     if (jobs.length > 0) awaited.set(change.serial, jobs);
   }
   return awaited;

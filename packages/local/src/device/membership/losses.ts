@@ -20,7 +20,7 @@ import {
 } from "@vclock/protocol/internal";
 import { isIn, isSameVersion, returned } from "../cut/compare.js";
 import { timeOf } from "../meta.js";
-import type { Change, Draft, Lost, StoredVersion } from "../state.js";
+import type { Change, StateChanges, Lost, StoredVersion } from "../state.js";
 
 /** Beyond this many, the device forgets its oldest step-down. */
 const SPACE_STATES_MAX = 100;
@@ -49,59 +49,59 @@ export function isStepDown(key: string): boolean {
 }
 
 /** Remembers a confirmed step-down. Its user usually drops the space next, so no cut has it. */
-export function rememberSpaceState(draft: Draft, { key, value, dot, atMs }: Change): void {
+export function rememberSpaceState(delta: StateChanges, { key, value, dot, atMs }: Change): void {
   if (value === undefined || dot === undefined || !isStepDown(key)) return;
-  const { spaceStates = [], owner } = draft.meta;
+  const { spaceStates = [], owner } = delta.meta;
   const others = spaceStates.filter((each) => each.key !== key);
   const own = { key, version: { dot, value, writtenAtMs: atMs, user: owner.user } };
-  draft.setMeta({ spaceStates: [...others, own].slice(-SPACE_STATES_MAX) });
+  delta.setMeta({ spaceStates: [...others, own].slice(-SPACE_STATES_MAX) });
 }
 
 /** Runs before the rows get their new versions. */
-export function keepLostMembership(draft: Draft, restored: Restored): void {
+export function keepLostMembership(delta: StateChanges, restored: Restored): void {
   for (const [key, fresh] of restored.fresh) {
     const isLost = (version: StoredVersion): boolean =>
       !isIn(restored.safe, version) && !fresh.some((each) => isSameVersion(each, version));
     const member = memberOf(key);
-    if (member !== undefined) keepRole(draft, key, member, isLost, restored);
-    else if (isStepDown(key)) keepState(draft, key, draft.row(key).versions.find(isLost));
+    if (member !== undefined) keepRole(delta, key, member, isLost, restored);
+    else if (isStepDown(key)) keepState(delta, key, delta.row(key).versions.find(isLost));
   }
-  const { spaceStates = [] } = draft.meta;
+  const { spaceStates = [] } = delta.meta;
   const kept = spaceStates.filter(({ version }) => isIn(restored.safe, version));
   if (kept.length === spaceStates.length) return;
   for (const each of spaceStates)
-    if (!kept.includes(each)) keepState(draft, each.key, each.version);
-  draft.setMeta({ spaceStates: kept });
+    if (!kept.includes(each)) keepState(delta, each.key, each.version);
+  delta.setMeta({ spaceStates: kept });
 }
 
 /** Finds the invitations that have come back, although the device saw them deleted. */
-export function keepLostWithdrawals(draft: Draft, { fresh, safe }: Restored): void {
-  const { copied, seen, syncedAtMs = 0 } = draft.meta;
+export function keepLostWithdrawals(delta: StateChanges, { fresh, safe }: Restored): void {
+  const { copied, seen, syncedAtMs = 0 } = delta.meta;
   // After a rollback, only the time tells an old invitation from one that has its dot now.
   const isOld = (version: StoredVersion): boolean =>
-    isIn(safe, version) || (version.writtenAtMs ?? 0) < timeOf(draft.meta, syncedAtMs) + SKEW_MS;
+    isIn(safe, version) || (version.writtenAtMs ?? 0) < timeOf(delta.meta, syncedAtMs) + SKEW_MS;
   for (const [key, versions] of fresh) {
     const { space, path } = (key.includes(INVITATIONS) && spaceKeyOf(key)) || {};
     if (!path?.startsWith(INVITATIONS) || !isWithin(copied, key)) continue;
     // The emptying of a space is not repeated.
-    if (draft.row(space + DELETED).versions.length > 0) continue;
-    const row = draft.row(key);
+    if (delta.row(space + DELETED).versions.length > 0) continue;
+    const row = delta.row(key);
     const version = returned(row.versions, versions, seen).find(isOld);
     if (version === undefined || row.versions.length > 0) continue;
     const context = CausalContext.empty.add(version.dot);
-    keep(draft, key, { version: { ...version, user: undefined }, context, isWithdrawn: true });
+    keep(delta, key, { version: { ...version, user: undefined }, context, isWithdrawn: true });
   }
 }
 
 /** Of siblings, only the weakest has counted. So a key has at most one lost role. */
 function keepRole(
-  draft: Draft,
+  delta: StateChanges,
   key: string,
   member: string,
   isLost: (version: StoredVersion) => boolean,
   { fresh, safe }: Restored,
 ): void {
-  const { versions, lost, changes } = draft.row(key);
+  const { versions, lost, changes } = delta.row(key);
   const role = weakestRole(versions);
   const deciding = versions.filter(({ value }) => (roleIn(value) ?? "none") === role);
   // A removal by an admin counts before a concurrent leaving.
@@ -113,16 +113,16 @@ function keepRole(
   const old = (fresh.get(key) ?? []).filter((each) => isIn(safe, each)).map(({ dot }) => dot);
   const context = CausalContext.of(VersionVector.empty, old);
   const isReplaced = changes.some((each) => each.context.covers(version.dot));
-  keep(draft, key, { version, context, isChoice, isReplaced });
+  keep(delta, key, { version, context, isChoice, isReplaced });
 }
 
-function keepState(draft: Draft, key: string, version: StoredVersion | undefined): void {
-  if (version !== undefined && draft.row(key).changes.length === 0)
-    keep(draft, key, { version, context: CausalContext.empty });
+function keepState(delta: StateChanges, key: string, version: StoredVersion | undefined): void {
+  if (version !== undefined && delta.row(key).changes.length === 0)
+    keep(delta, key, { version, context: CausalContext.empty });
 }
 
-function keep(draft: Draft, key: string, lost: Omit<Lost, "serial">): void {
-  const serial = draft.meta.serial + 1;
-  draft.setMeta({ serial });
-  draft.setRow(key, { lost: [{ ...lost, serial }] });
+function keep(delta: StateChanges, key: string, lost: Omit<Lost, "serial">): void {
+  const serial = delta.meta.serial + 1;
+  delta.setMeta({ serial });
+  delta.setRow(key, { lost: [{ ...lost, serial }] });
 }

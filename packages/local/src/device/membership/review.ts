@@ -22,7 +22,7 @@ import {
   weakestRole,
 } from "@vclock/protocol/internal";
 import { edit } from "../outbox/edit.js";
-import type { Draft, Lost, StoredVersion } from "../state.js";
+import type { StateChanges, Lost, StoredVersion } from "../state.js";
 import { isStepDown, lostRole } from "./losses.js";
 
 interface Loss {
@@ -38,39 +38,39 @@ export interface LostRole {
   readonly role: Role;
 }
 
-export function reviewMembership(draft: Draft, pulledKeys: Iterable<string>): void {
-  const losses = lossesOf(draft);
+export function reviewMembership(delta: StateChanges, pulledKeys: Iterable<string>): void {
+  const losses = lossesOf(delta);
   if (losses.length === 0) return;
   const changed = new Set(
     [...pulledKeys].filter(isMembership).map((key) => spaceKeyOf(key)?.space),
   );
   for (const loss of losses.sort((a, b) => rankOf(a) - rankOf(b))) {
     const { key, at, lost } = loss;
-    if (isSettled(draft, loss)) {
-      draft.setRow(key, { lost: draft.row(key).lost.filter((each) => each !== lost) });
+    if (isSettled(delta, loss)) {
+      delta.setRow(key, { lost: delta.row(key).lost.filter((each) => each !== lost) });
       continue;
     }
     // After a refusal, another attempt makes sense only when the members have changed.
     const isDue =
-      !lost.isReplaced || (draft.row(key).changes.length === 0 && changed.has(at.space));
-    if (isDue && lowersAccess(draft, loss) && maySend(draft, loss)) send(draft, loss);
+      !lost.isReplaced || (delta.row(key).changes.length === 0 && changed.has(at.space));
+    if (isDue && lowersAccess(delta, loss) && maySend(delta, loss)) send(delta, loss);
   }
 }
 
 /** The lost roles in a space about which no change is pending. */
-export function lostRolesOf(draft: Draft, space: string): LostRole[] {
-  return lossesOf(draft).flatMap(({ key, at, lost }) => {
+export function lostRolesOf(delta: StateChanges, space: string): LostRole[] {
+  return lossesOf(delta).flatMap(({ key, at, lost }) => {
     const user = memberOf(key);
-    const isOpen = user !== undefined && at.space === space && draft.row(key).changes.length === 0;
+    const isOpen = user !== undefined && at.space === space && delta.row(key).changes.length === 0;
     return isOpen ? [{ id: lost.serial, user, role: lostRole(lost) }] : [];
   });
 }
 
-function lossesOf(draft: Draft): Loss[] {
-  return [...draft.membershipKeys()]
+function lossesOf(delta: StateChanges): Loss[] {
+  return [...delta.membershipKeys()]
     .sort()
     .flatMap((key) =>
-      draft.row(key).lost.map((lost) => ({ key, at: spaceKeyOf(key) as SpaceKey, lost })),
+      delta.row(key).lost.map((lost) => ({ key, at: spaceKeyOf(key) as SpaceKey, lost })),
     );
 }
 
@@ -79,17 +79,17 @@ function rankOf({ at }: Loss): number {
   return at.path === STEPPED_DOWN ? 1 : 0;
 }
 
-function isSettled(draft: Draft, loss: Loss): boolean {
+function isSettled(delta: StateChanges, loss: Loss): boolean {
   const { key, at, lost } = loss;
-  const { versions } = draft.row(key);
+  const { versions } = delta.row(key);
   // An earlier release may have kept it.
   if (at.path === DELETED) return true;
-  if (!isWithin(draft.meta.copied, key)) return false;
+  if (!isWithin(delta.meta.copied, key)) return false;
   if (lost.isWithdrawn) return !versions.some(({ dot }) => lost.context.covers(dot));
   if (isStepDown(key)) return versions.length > 0;
   if (memberOf(key) === undefined) return false;
   // A user who has joined and left since the backup can stay unknown.
-  const role = roleNow(draft, loss) ?? (lost.isChoice ? "none" : undefined);
+  const role = roleNow(delta, loss) ?? (lost.isChoice ? "none" : undefined);
   return role === lostRole(lost) || versions.some((each) => isNewDecision(each, loss));
 }
 
@@ -103,23 +103,23 @@ function isNewDecision(
 }
 
 /** A creator without a key is an admin. */
-function roleNow(draft: Draft, { key, at }: Loss): Role | undefined {
-  return weakestRole(draft.row(key).versions) ?? (memberOf(key) === at.owner ? "admin" : undefined);
+function roleNow(delta: StateChanges, { key, at }: Loss): Role | undefined {
+  return weakestRole(delta.row(key).versions) ?? (memberOf(key) === at.owner ? "admin" : undefined);
 }
 
-function lowersAccess(draft: Draft, loss: Loss): boolean {
+function lowersAccess(delta: StateChanges, loss: Loss): boolean {
   const { key, lost } = loss;
   if (memberOf(key) === undefined) return lost.isWithdrawn === true || isStepDown(key);
   // Without a removal, a link would let an unknown user in.
-  return lostRole(lost) === "none" || isWeaker(lostRole(lost), roleNow(draft, loss) ?? "none");
+  return lostRole(lost) === "none" || isWeaker(lostRole(lost), roleNow(delta, loss) ?? "none");
 }
 
 /** Whether the servers will accept it, as far as the cut shows. */
-function maySend(draft: Draft, { key, at, lost }: Loss): boolean {
-  const { owner, copied } = draft.meta;
+function maySend(delta: StateChanges, { key, at, lost }: Loss): boolean {
+  const { owner, copied } = delta.meta;
   const { user = "" } = owner;
   if (isStepDown(key) && !isWithin(copied, key)) return lost.version.user === user;
-  const versionsOf = (each: string): readonly StoredVersion[] => draft.row(each).versions;
+  const versionsOf = (each: string): readonly StoredVersion[] => delta.row(each).versions;
   const { role, isOwner, hasSteppedDown } = standingOf(at, user, versionsOf);
   if (at.path === STEPPED_DOWN) {
     const successor = at.space + MEMBERS + textIn(lost.version.value);
@@ -132,14 +132,14 @@ function maySend(draft: Draft, { key, at, lost }: Loss): boolean {
  * The version stays in the list until the change is confirmed. It keeps its time, or other devices
  * would take it for a new decision.
  */
-function send(draft: Draft, { key, lost }: Loss): void {
-  const { versions, lost: all } = draft.row(key);
+function send(delta: StateChanges, { key, lost }: Loss): void {
+  const { versions, lost: all } = delta.row(key);
   const { value, writtenAtMs: atMs = 0 } = lost.version;
   const dots = versions.map(({ dot }) => dot);
   const context = CausalContext.of(VersionVector.empty, dots);
   const change = { key, context, atMs, wasSent: true, writeBack: { by: "restriction" } } as const;
-  edit(draft, [lost.isWithdrawn ? change : { ...change, value }]);
-  draft.setRow(key, {
+  edit(delta, [lost.isWithdrawn ? change : { ...change, value }]);
+  delta.setRow(key, {
     lost: [...all.filter((each) => each !== lost), { ...lost, isReplaced: true }],
   });
 }

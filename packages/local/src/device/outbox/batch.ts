@@ -10,7 +10,7 @@
  */
 import { CausalContext } from "@vclock/clock";
 import { incrementValue } from "@vclock/protocol/internal";
-import type { Change, Draft } from "../state.js";
+import type { Change, StateChanges } from "../state.js";
 
 /** No other change has it. */
 const LEAD_SERIAL = 0;
@@ -20,16 +20,16 @@ export function isBatch(changes: readonly Change[]): boolean {
 }
 
 /** Marks the increments of a new push, if it is a batch. */
-export function markBatch(draft: Draft, changes: readonly Change[], push: number): void {
+export function markBatch(delta: StateChanges, changes: readonly Change[], push: number): void {
   if (!isBatch(changes)) return;
   // Earlier pushes are not repeated, and two leads would have the same serial.
-  for (const change of draft.sent().filter((each) => each.push !== push)) {
-    if (change.serial === LEAD_SERIAL) draft.setChange(change, undefined);
-    else if (change.batch?.isFirst) draft.setChange(change, { batch: undefined });
+  for (const change of delta.sent().filter((each) => each.push !== push)) {
+    if (change.serial === LEAD_SERIAL) delta.setChange(change, undefined);
+    else if (change.batch?.isFirst) delta.setChange(change, { batch: undefined });
   }
   for (const [at, change] of changes.entries())
     if (change.amount !== undefined)
-      draft.setChange(change, { batch: { push, isFirst: at === 0 } });
+      delta.setChange(change, { batch: { push, isFirst: at === 0 } });
 }
 
 /** Changes as they are sent and stored. */

@@ -7,7 +7,7 @@
 import { CausalContext } from "@vclock/clock";
 import type { Value } from "@vclock/protocol";
 import { type Moment, timeOf } from "../meta.js";
-import type { Draft, Edit, State, WriteBack } from "../state.js";
+import type { StateChanges, Edit, State, WriteBack } from "../state.js";
 import { afterForks, contextOf } from "../view.js";
 import { edit } from "./edit.js";
 
@@ -81,24 +81,24 @@ export class Calls {
    * @param check throws if the device cannot take the edits
    */
   apply(
-    draft: Draft,
+    delta: StateChanges,
     calls: readonly Call[],
-    check: (draft: Draft, edits: readonly Edit[]) => void,
+    check: (delta: StateChanges, edits: readonly Edit[]) => void,
   ): CausalContext[] {
     // Timed in the step, so that the times of all tabs are in the order of their serials (D-13).
     const made = this.#now();
-    const atMs = timeOf(draft.meta, made.wallMs);
+    const atMs = timeOf(delta.meta, made.wallMs);
     const edits = calls.map(({ edit: own, ttlMs, writtenAtMs, value, follows }): Edit => {
-      const context = afterForks(draft.meta, own.context);
-      const earlier = follows?.seen && afterForks(draft.meta, follows.seen);
+      const context = afterForks(delta.meta, own.context);
+      const earlier = follows?.seen && afterForks(delta.meta, follows.seen);
       const times =
         writtenAtMs === undefined
           ? { made, atMs, expiresAtMs: ttlMs && atMs + ttlMs }
           : { atMs: Math.min(writtenAtMs, atMs), writeBack: UNDO };
       return { ...own, ...times, value, context: earlier ? context.merge(earlier) : context };
     });
-    check(draft, edits);
-    const contexts = edit(draft, edits);
+    check(delta, edits);
+    const contexts = edit(delta, edits);
     for (const [at, call] of calls.entries()) call.seen = contexts[at];
     return contexts;
   }

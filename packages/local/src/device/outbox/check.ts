@@ -2,7 +2,7 @@
 import { ENTRY_CHANGES_MAX, requestFrameBytesMax, utf8Length } from "@vclock/protocol";
 import { BadRequestError, StoreFullError, TooLargeError } from "@vclock/sdk";
 import { checkDistinct } from "@vclock/sdk/internal";
-import type { Draft, Edit } from "../state.js";
+import type { StateChanges, Edit } from "../state.js";
 import { integerOf, versionsOf } from "../view.js";
 
 /** The receipt of a push counts as one more change. */
@@ -15,7 +15,11 @@ const OUTBOX_MAX = 100_000;
 const CHANGE_BYTES_MIN = 8;
 
 /** @throws {VclockError} */
-export function checkEdits(draft: Draft, edits: readonly Edit[], valueBytesMax: number): void {
+export function checkEdits(
+  delta: StateChanges,
+  edits: readonly Edit[],
+  valueBytesMax: number,
+): void {
   if (edits.length > PUSH_CHANGES_MAX)
     throw new TooLargeError(`${edits.length} keys in one call; at most ${PUSH_CHANGES_MAX}`);
   checkDistinct(edits.map(({ key }) => key));
@@ -23,12 +27,12 @@ export function checkEdits(draft: Draft, edits: readonly Edit[], valueBytesMax: 
   if (excess !== undefined) throw excess;
   const frees = edits.every(({ value, amount }) => (value ?? amount) === undefined);
   // Deletes have a higher limit, so that they can replace pending changes.
-  if (draft.base.pendingCount + draft.base.rejectedCount >= (frees ? 2 : 1) * OUTBOX_MAX) {
+  if (delta.base.pendingCount + delta.base.rejectedCount >= (frees ? 2 : 1) * OUTBOX_MAX) {
     const hint = "Wait until they are synced, or discard the rejected ones.";
     throw new StoreFullError(`${OUTBOX_MAX} changes are waiting`, { detail: "device-full", hint });
   }
   for (const { key, amount, atMs } of edits) {
-    const versions = amount === undefined ? [] : versionsOf(draft.meta, draft.row(key), atMs);
+    const versions = amount === undefined ? [] : versionsOf(delta.meta, delta.row(key), atMs);
     if (versions.length > 0 && versions.every(({ value }) => integerOf(value) === undefined))
       throw notCounter(key);
   }

@@ -17,7 +17,7 @@ import {
   textIn,
 } from "@vclock/protocol/internal";
 import { localDot, type Meta } from "../meta.js";
-import { type Change, type Draft, groupsOf } from "../state.js";
+import { type Change, type StateChanges, groupsOf } from "../state.js";
 import { goesFirst, isEmptying, isJoin, isRemoval } from "./removals.js";
 import { isRescue } from "./write-back.js";
 
@@ -35,24 +35,24 @@ interface Entry {
 }
 
 /** The groups of these unsent changes, in the order in which they are due. */
-export function unsentGroups(draft: Draft, unsent: readonly Change[]): Group[] {
+export function unsentGroups(delta: StateChanges, unsent: readonly Change[]): Group[] {
   // While all changes are going to arrive, only a new key could show as half a record.
-  return link(draft, [...groupsOf(unsent)], (change) => addsKey(draft, change));
+  return link(delta, [...groupsOf(unsent)], (change) => addsKey(delta, change));
 }
 
 /** The group of an unsent change, and then all groups that build on it. */
-export function withDependents(draft: Draft, { key, serial }: Change): Group[] {
+export function withDependents(delta: StateChanges, { key, serial }: Change): Group[] {
   // Linking is slow, and only keys with the same stem build on each other.
   const stems = new Set([stemOf(key)]);
   const near: Group["changes"][] = [];
-  for (const changes of groupsOf(draft.unsent())) {
+  for (const changes of groupsOf(delta.unsent())) {
     // A rescue outlives the discard of an edit, if another one needs it.
     if (isRescue(changes[0]) || !changes.some((each) => stems.has(stemOf(each.key)))) continue;
     for (const each of changes) stems.add(stemOf(each.key));
     near.push(changes);
   }
   const found = new Set<Group>();
-  for (const group of link(draft, near, () => true)) {
+  for (const group of link(delta, near, () => true)) {
     const isOwn = group.changes.some((each) => each.serial === serial);
     if (isOwn || [...group.buildsOn].some((base) => found.has(base))) found.add(group);
   }
@@ -67,19 +67,19 @@ export function stemOf(key: string): string {
 
 /** @param needsRecord whether a change builds on the other keys of its record */
 function link(
-  draft: Draft,
+  delta: StateChanges,
   unsent: readonly Group["changes"][],
   needsRecord: (change: Change) => boolean,
 ): Group[] {
   const all = unsent
     .filter(([first]) => !first.isCleanup)
     .map((changes): Group => ({ changes, buildsOn: new Set() }));
-  const isUrgent = ({ changes }: Group): boolean => goesFirst(draft.meta, changes[0]);
+  const isUrgent = ({ changes }: Group): boolean => goesFirst(delta.meta, changes[0]);
   const groups = [...all.filter(isUrgent), ...all.filter((group) => !isUrgent(group))];
-  linkKeys(draft.meta, groups);
+  linkKeys(delta.meta, groups);
   linkRecords(groups, needsRecord);
-  linkRemovals(draft, groups);
-  linkSpaceStates(draft.meta, groups);
+  linkRemovals(delta, groups);
+  linkSpaceStates(delta.meta, groups);
   return groups;
 }
 
@@ -87,9 +87,9 @@ function link(
  * Whether a change deletes, lowers a role, steps down or locks. It needs no room, and reveals
  * nothing.
  */
-export function takesAway(draft: Draft, { key, value, amount }: Change): boolean {
+export function takesAway(delta: StateChanges, { key, value, amount }: Change): boolean {
   if (value === undefined) return amount === undefined;
-  return endsAccess(key, value) || lowersRole(key, value, () => draft.row(key).versions);
+  return endsAccess(key, value) || lowersRole(key, value, () => delta.row(key).versions);
 }
 
 /** Divides groups into sets that do not build on each other. Each set keeps their order. */
@@ -152,8 +152,8 @@ function linkRecords(groups: readonly Group[], isMeant: (change: Change) => bool
   }
 }
 
-function addsKey(draft: Draft, change: Change): boolean {
-  const { versions, changes } = draft.row(change.key);
+function addsKey(delta: StateChanges, change: Change): boolean {
+  const { versions, changes } = delta.row(change.key);
   return change.value !== undefined && versions.length === 0 && changes[0] === change;
 }
 
@@ -163,15 +163,15 @@ function possibleHeads(key: string): string[] {
 }
 
 /** A removed member must not read what is written in the space afterwards. */
-function linkRemovals(draft: Draft, groups: readonly Group[]): void {
+function linkRemovals(delta: StateChanges, groups: readonly Group[]): void {
   const bySpace = new Map<string | undefined, Group[]>();
   for (const group of groups) {
     for (const change of bySpace.size > 0 ? group.changes : []) {
-      if (takesAway(draft, change) || isRemoval(draft.meta, change)) continue;
+      if (takesAway(delta, change) || isRemoval(delta.meta, change)) continue;
       for (const base of bySpace.get(spaceKeyOf(change.key)?.space) ?? []) group.buildsOn.add(base);
     }
     for (const change of group.changes)
-      if (isRemoval(draft.meta, change)) listIn(bySpace, spaceKeyOf(change.key)?.space).push(group);
+      if (isRemoval(delta.meta, change)) listIn(bySpace, spaceKeyOf(change.key)?.space).push(group);
   }
 }
 

@@ -3,7 +3,7 @@ import { spaceKeyOf } from "@vclock/protocol/internal";
 import { forgetSpares } from "../cut/spares.js";
 import { barUploads } from "../files/jobs.js";
 import type { PushedChanges } from "../meta.js";
-import { bySerial, type Change, type Draft, type Failure, groupsOf } from "../state.js";
+import { bySerial, type Change, type StateChanges, type Failure, groupsOf } from "../state.js";
 import { withDependents } from "./dependencies.js";
 import { originalsOf, separateUnsent } from "./merged.js";
 import { reject } from "./outcome.js";
@@ -21,8 +21,8 @@ const BASE_DISCARDED: Failure = {
 export type DiscardResult = "discarded" | "absent" | "in-flight" | "maybe-applied";
 
 /** The user's changes in the outbox, as they were made, oldest first. */
-export function pendingOf(draft: Draft): Change[] {
-  const changes = draft.list("changes").flatMap((change) => originalsOf(draft.meta, change));
+export function pendingOf(delta: StateChanges): Change[] {
+  const changes = delta.list("changes").flatMap((change) => originalsOf(delta.meta, change));
   return changes.filter((change) => !change.isCleanup && !isCopy(change)).sort(bySerial);
 }
 
@@ -30,27 +30,31 @@ export function pendingOf(draft: Draft): Change[] {
  * Forgets a rejected change, a lost version, or a pending change with its group.
  * @param mayWait `false` also withdraws an earlier request for a change in flight
  */
-export function discard(draft: Draft, serial: number, mayWait: boolean = false): DiscardResult {
-  const change = findPending(draft, serial);
-  if (change === undefined) return discardSetAside(draft, serial) ? "discarded" : "absent";
+export function discard(
+  delta: StateChanges,
+  serial: number,
+  mayWait: boolean = false,
+): DiscardResult {
+  const change = findPending(delta, serial);
+  if (change === undefined) return discardSetAside(delta, serial) ? "discarded" : "absent";
   const isDoubtful = change.receipt !== undefined || change.isRetry === true;
   if (change.push !== undefined) {
     const waits = mayWait && !isDoubtful;
-    setUnwanted(draft, serial, waits);
+    setUnwanted(delta, serial, waits);
     return waits ? "in-flight" : "maybe-applied";
   }
   if (isDoubtful || (change.wasSent && !change.wasRefused)) return "maybe-applied";
-  discardUnsent(draft, change);
-  rejectRestOfSeries(draft, change);
-  forgetSpares(draft);
+  discardUnsent(delta, change);
+  rejectRestOfSeries(delta, change);
+  forgetSpares(delta);
   return "discarded";
 }
 
-function rejectRestOfSeries(draft: Draft, { series, serial }: Change): void {
+function rejectRestOfSeries(delta: StateChanges, { series, serial }: Change): void {
   if (series === undefined) return;
   const isLater = (change: Change): boolean => change.series === series && change.serial > serial;
-  for (const group of Array.from(groupsOf(draft.unsent())))
-    if (group.some(isLater)) reject(draft, group, BASE_DISCARDED);
+  for (const group of Array.from(groupsOf(delta.unsent())))
+    if (group.some(isLater)) reject(delta, group, BASE_DISCARDED);
 }
 
 /**
@@ -59,82 +63,82 @@ function rejectRestOfSeries(draft: Draft, { series, serial }: Change): void {
  *
  * @returns whether all are gone now
  */
-export function withdraw(draft: Draft, serials: readonly number[]): boolean {
+export function withdraw(delta: StateChanges, serials: readonly number[]): boolean {
   for (const serial of [...serials].sort((a, b) => b - a)) {
-    const change = findPending(draft, serial);
+    const change = findPending(delta, serial);
     if (change === undefined) continue;
-    const { push, withdrawn } = draft.meta;
+    const { push, withdrawn } = delta.meta;
     if (change.push === undefined) {
-      separateUnsent(draft);
-      if (withDependents(draft, change).length === 1) discardUnsent(draft, change);
+      separateUnsent(delta);
+      if (withDependents(delta, change).length === 1) discardUnsent(delta, change);
     } else {
-      const all = new Set(ofLastPush(draft, withdrawn)).add(serial);
-      draft.setMeta({ withdrawn: { push, serials: [...all] } });
+      const all = new Set(ofLastPush(delta, withdrawn)).add(serial);
+      delta.setMeta({ withdrawn: { push, serials: [...all] } });
     }
   }
-  return serials.every((serial) => findPending(draft, serial) === undefined);
+  return serials.every((serial) => findPending(delta, serial) === undefined);
 }
 
 /**
  * Takes back the delete of a record, if no server can have it and no change builds on it.
  * @returns whether it did
  */
-export function cancelDelete(draft: Draft, head: string): boolean {
-  const last = draft.row(head).changes.at(-1);
+export function cancelDelete(delta: StateChanges, head: string): boolean {
+  const last = delta.row(head).changes.at(-1);
   if (last?.value === undefined || !last.isExpendable || last.push !== undefined) return false;
-  const [group = []] = groupsOf(draft.unsent(last.group[0]));
+  const [group = []] = groupsOf(delta.unsent(last.group[0]));
   const own = group.filter(({ key }) => key === head || key.startsWith(`${head}/`));
   const mayGo = (change: Change): boolean =>
     !(change.wasSent && !change.wasRefused) &&
     change.merged === undefined &&
     change.replaces?.length === 0 &&
-    draft.row(change.key).changes.at(-1) === change;
+    delta.row(change.key).changes.at(-1) === change;
   if (!own.includes(last) || !own.every(mayGo)) return false;
   // The rest of a transaction stays, and a group must keep its size.
   for (const change of own)
-    draft.setChange(change, own.length < group.length ? NO_EFFECT : undefined);
+    delta.setChange(change, own.length < group.length ? NO_EFFECT : undefined);
   return true;
 }
 
 /** Runs when the last push was refused. @returns whether a part of it was to be discarded */
-export function discardUnwanted(draft: Draft): boolean {
-  const unwanted = ofLastPush(draft, draft.meta.unwanted);
-  const withdrawn = ofLastPush(draft, draft.meta.withdrawn);
-  for (const serial of unwanted) discard(draft, serial);
-  withdraw(draft, withdrawn);
+export function discardUnwanted(delta: StateChanges): boolean {
+  const unwanted = ofLastPush(delta, delta.meta.unwanted);
+  const withdrawn = ofLastPush(delta, delta.meta.withdrawn);
+  for (const serial of unwanted) discard(delta, serial);
+  withdraw(delta, withdrawn);
   return unwanted.length + withdrawn.length > 0;
 }
 
-function findPending(draft: Draft, serial: number): Change | undefined {
-  const [unsent] = draft.unsent(serial);
-  const merged = unsent?.serial === serial ? [] : [...draft.unsent()].filter((each) => each.merged);
-  return [unsent ?? [], draft.sent(), merged]
+function findPending(delta: StateChanges, serial: number): Change | undefined {
+  const [unsent] = delta.unsent(serial);
+  const merged = unsent?.serial === serial ? [] : [...delta.unsent()].filter((each) => each.merged);
+  return [unsent ?? [], delta.sent(), merged]
     .flat()
-    .flatMap((change) => originalsOf(draft.meta, change))
+    .flatMap((change) => originalsOf(delta.meta, change))
     .find((change) => change.serial === serial && !change.isCleanup);
 }
 
-function ofLastPush({ meta }: Draft, changes: PushedChanges | undefined): readonly number[] {
+function ofLastPush({ meta }: StateChanges, changes: PushedChanges | undefined): readonly number[] {
   return changes?.push === meta.push ? changes.serials : [];
 }
 
-function setUnwanted(draft: Draft, serial: number, isUnwanted: boolean): void {
-  const before = ofLastPush(draft, draft.meta.unwanted);
+function setUnwanted(delta: StateChanges, serial: number, isUnwanted: boolean): void {
+  const before = ofLastPush(delta, delta.meta.unwanted);
   if (before.includes(serial) === isUnwanted) return;
   const serials = isUnwanted ? [...before, serial] : before.filter((each) => each !== serial);
-  draft.setMeta({ unwanted: { push: draft.meta.push, serials } });
+  delta.setMeta({ unwanted: { push: delta.meta.push, serials } });
 }
 
-function discardSetAside(draft: Draft, serial: number): boolean {
+function discardSetAside(delta: StateChanges, serial: number): boolean {
   const isOther = (each: { readonly serial: number }): boolean => each.serial !== serial;
-  for (const key of draft.editedKeys()) {
-    const { rejected, lost } = draft.row(key);
+  for (const key of delta.editedKeys()) {
+    const { rejected, lost } = delta.row(key);
     if ([...rejected, ...lost].every(isOther)) continue;
-    for (const each of rejected) if (!isOther(each)) noteDiscarded(draft, each, each.error);
-    draft.setRow(key, { rejected: rejected.filter(isOther), lost: lost.filter(isOther) });
+    for (const each of rejected) if (!isOther(each)) noteDiscarded(delta, each, each.error);
+    delta.setRow(key, { rejected: rejected.filter(isOther), lost: lost.filter(isOther) });
     // An upload must not overtake a removal just because the app has dismissed its rejection.
-    barUploads(draft, (job) => job.after.includes(serial));
-    forgetSpares(draft);
+    barUploads(delta, (job) => job.after.includes(serial));
+    forgetSpares(delta);
     return true;
   }
   return false;
@@ -143,19 +147,19 @@ function discardSetAside(draft: Draft, serial: number): boolean {
 /**
  * The groups that build on it are rejected, so that the app notices, and still has their values.
  */
-function discardUnsent(draft: Draft, unwanted: Change): void {
-  separateUnsent(draft);
-  for (const [at, { changes }] of withDependents(draft, unwanted).entries()) {
+function discardUnsent(delta: StateChanges, unwanted: Change): void {
+  separateUnsent(delta);
+  for (const [at, { changes }] of withDependents(delta, unwanted).entries()) {
     if (at === 0) {
       for (const change of changes) {
-        draft.setChange(change, undefined);
-        noteDiscarded(draft, change);
+        delta.setChange(change, undefined);
+        noteDiscarded(delta, change);
       }
-      takeOutOfWriteBack(draft, changes);
+      takeOutOfWriteBack(delta, changes);
     } else {
-      reject(draft, changes, BASE_DISCARDED);
+      reject(delta, changes, BASE_DISCARDED);
     }
-    for (const { key } of changes.filter((each) => isRemoval(draft.meta, each)))
-      barUploads(draft, ({ file }) => spaceKeyOf(file.key)?.space === spaceKeyOf(key)?.space);
+    for (const { key } of changes.filter((each) => isRemoval(delta.meta, each)))
+      barUploads(delta, ({ file }) => spaceKeyOf(file.key)?.space === spaceKeyOf(key)?.space);
   }
 }

@@ -1,7 +1,7 @@
 /** Puts the user's edits into the outbox. @see SPEC.md D-1, D-2 */
 import { CausalContext } from "@vclock/clock";
 import { localDot, type Meta } from "../meta.js";
-import { bySerial, type Change, type Draft, type Edit } from "../state.js";
+import { bySerial, type Change, type StateChanges, type Edit } from "../state.js";
 import { isTimedAlike } from "../time.js";
 import { afterForks, contextOf } from "../view.js";
 import { originalsOf } from "./merged.js";
@@ -16,22 +16,22 @@ const UNDOABLE_CHANGES_MAX = 8;
  *
  * @returns for each edit, what its author has seen after it
  */
-export function edit(draft: Draft, edits: readonly Edit[]): CausalContext[] {
-  const { meta } = draft;
+export function edit(delta: StateChanges, edits: readonly Edit[]): CausalContext[] {
+  const { meta } = delta;
   const group = [meta.serial + 1, edits.length] as const;
   const changes = edits.map((each, at): Change => {
     const context = afterForks(
       meta,
-      each.context ?? contextOf(meta, each.key, draft.row(each.key), each.atMs),
+      each.context ?? contextOf(meta, each.key, delta.row(each.key), each.atMs),
     );
     return { ...each, serial: group[0] + at, group, context, replaces: each.replaces ?? [] };
   });
   // A delete that can be undone drops nothing, so that an undo can simply cancel it (C-5).
   const isUndoable = ({ key, isExpendable = false }: Edit): boolean =>
-    isExpendable && draft.row(key).changes.length < UNDOABLE_CHANGES_MAX;
+    isExpendable && delta.row(key).changes.length < UNDOABLE_CHANGES_MAX;
   const dropping = edits.some(isUndoable) ? [] : changes;
   const replaced = dropping.flatMap(({ key, context }) => {
-    const unsent = draft.row(key).changes.filter((each) => mayDrop(meta, each));
+    const unsent = delta.row(key).changes.filter((each) => mayDrop(meta, each));
     return unsent.filter((each) => context.covers(localDot(meta, each)));
   });
   const counts = new Map<number, number>();
@@ -41,9 +41,9 @@ export function edit(draft: Draft, edits: readonly Edit[]): CausalContext[] {
   const isDropped = ({ group: [first, size] }: Change): boolean =>
     counts.get(first) === size && size === edits.length;
   const dropped = new Set(replaced.filter(isDropped));
-  draft.setMeta({ serial: meta.serial + edits.length });
+  delta.setMeta({ serial: meta.serial + edits.length });
   return changes.map((change) =>
-    change.amount === undefined ? replace(draft, change, dropped) : increment(draft, change),
+    change.amount === undefined ? replace(delta, change, dropped) : increment(delta, change),
   );
 }
 
@@ -56,9 +56,13 @@ export function mayDrop(meta: Meta, change: Change): boolean {
 }
 
 /** Drops changes of one key. The change that replaces them takes over their contexts. */
-export function replace(draft: Draft, change: Change, dropped: ReadonlySet<Change>): CausalContext {
-  const { meta } = draft;
-  const row = draft.row(change.key);
+export function replace(
+  delta: StateChanges,
+  change: Change,
+  dropped: ReadonlySet<Change>,
+): CausalContext {
+  const { meta } = delta;
+  const row = delta.row(change.key);
   const kept = row.changes.filter((each) => !dropped.has(each) && each !== change);
   const taken = row.changes.filter((each) => dropped.has(each));
   const all = taken.reduce((sum, each) => sum.merge(each.context), change.context);
@@ -70,7 +74,7 @@ export function replace(draft: Draft, change: Change, dropped: ReadonlySet<Chang
   const context = CausalContext.of(all.cut, dots);
   const replaces =
     change.replaces && joinSpans([...change.replaces, ...taken.flatMap(spansOf)], kept);
-  draft.setRow(change.key, { changes: [...kept, { ...change, context, replaces }].sort(bySerial) });
+  delta.setRow(change.key, { changes: [...kept, { ...change, context, replaces }].sort(bySerial) });
   return context.add(localDot(meta, change));
 }
 
@@ -79,8 +83,8 @@ export function replace(draft: Draft, change: Change, dropped: ReadonlySet<Chang
  * opened. Otherwise a backup of the storage could hold an increment whose id the servers never
  * learn.
  */
-function increment(draft: Draft, change: Change): CausalContext {
-  const { changes } = draft.row(change.key);
+function increment(delta: StateChanges, change: Change): CausalContext {
+  const { changes } = delta.row(change.key);
   const last = changes.at(-1);
   const amount = (last?.amount ?? NaN) + (change.amount as number);
   const joins =
@@ -89,12 +93,12 @@ function increment(draft: Draft, change: Change): CausalContext {
     last.id?.split(".")[0] === change.id?.split(".")[0] &&
     Number.isSafeInteger(amount) &&
     (last.expiresAtMs === undefined ||
-      (last.expiresAtMs > change.atMs && isTimedAlike(draft.meta, last, change)));
+      (last.expiresAtMs > change.atMs && isTimedAlike(delta.meta, last, change)));
   const own = { ...change, context: CausalContext.empty };
   const replaces = last && joinSpans([...spansOf(last), ...(change.replaces ?? [])], []);
   const joined = { ...own, amount, replaces, id: last?.id, expiresAtMs: last?.expiresAtMs };
-  draft.setRow(change.key, {
+  delta.setRow(change.key, {
     changes: joins ? [...changes.slice(0, -1), joined] : [...changes, own],
   });
-  return change.context.add(localDot(draft.meta, change));
+  return change.context.add(localDot(delta.meta, change));
 }

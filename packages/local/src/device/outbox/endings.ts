@@ -10,19 +10,19 @@
  */
 import { isMembership, spaceKeyOf } from "@vclock/protocol/internal";
 import type { FileJob } from "../meta.js";
-import { type Change, type Draft, type Failure, groupsOf } from "../state.js";
+import { type Change, type StateChanges, type Failure, groupsOf } from "../state.js";
 import { separateUnsent } from "./merged.js";
 import { isDeletion } from "./removals.js";
 
 /** Once a space is locked, the servers would refuse all other changes and files of it. */
-export function afterConfirmation(draft: Draft, changes: readonly Change[]): void {
+export function afterConfirmation(delta: StateChanges, changes: readonly Change[]): void {
   for (const { key: lock } of changes.filter((each) => isDeletion(each) && isFirst(each))) {
     const space = spaceKeyOf(lock)?.space;
     const isInSpace = (key: string): boolean => spaceKeyOf(key)?.space === space;
-    dropUnsent(draft, (change) => isInSpace(change.key) && !isDeletion(change));
-    const { files, fileSweeps = [], filesUploaded = [] } = draft.meta;
+    dropUnsent(delta, (change) => isInSpace(change.key) && !isDeletion(change));
+    const { files, fileSweeps = [], filesUploaded = [] } = delta.meta;
     const isElsewhere = ({ file }: Pick<FileJob, "file">): boolean => !isInSpace(file.key);
-    draft.setMeta({
+    delta.setMeta({
       files: files.filter(isElsewhere),
       fileSweeps: fileSweeps.filter(isElsewhere),
       filesUploaded: filesUploaded.filter(isElsewhere),
@@ -31,21 +31,21 @@ export function afterConfirmation(draft: Draft, changes: readonly Change[]): voi
 }
 
 /** @param before changes that were pending when a push was refused, and may be rejected now */
-export function afterRefusal(draft: Draft, before: readonly Change[]): void {
+export function afterRefusal(delta: StateChanges, before: readonly Change[]): void {
   for (const change of before.filter((each) => isFirst(each) && isMembership(each.key))) {
     const { key, serial } = change;
-    const { rejected } = draft.row(key);
+    const { rejected } = delta.row(key);
     const own = rejected.find((each) => each.serial === serial);
     if (own === undefined) continue;
     const isDenied = own.error.code === "VC_NOT_ALLOWED";
     const isInSeries = ({ series }: Change): boolean => series === key;
     if (isDeletion(change) && !isDenied) {
-      dropUnsent(draft, (each) => isInSeries(each) && isDeletion(each));
+      dropUnsent(delta, (each) => isInSeries(each) && isDeletion(each));
       const explained = { ...own, error: cannotLock(own.error) };
-      draft.setRow(key, { rejected: rejected.map((each) => (each === own ? explained : each)) });
+      delta.setRow(key, { rejected: rejected.map((each) => (each === own ? explained : each)) });
     } else if (isDeletion(change) || !isDenied) {
       // The space stays the user's. But a user who is denied leaving is no member anyway.
-      dropUnsent(draft, isInSeries);
+      dropUnsent(delta, isInSeries);
     }
   }
 }
@@ -55,10 +55,10 @@ function isFirst({ key, series }: Change): boolean {
 }
 
 /** Drops the groups that have only such changes. */
-function dropUnsent(draft: Draft, isMeant: (change: Change) => boolean): void {
-  separateUnsent(draft);
-  for (const group of Array.from(groupsOf(draft.unsent())))
-    if (group.every(isMeant)) for (const change of group) draft.setChange(change, undefined);
+function dropUnsent(delta: StateChanges, isMeant: (change: Change) => boolean): void {
+  separateUnsent(delta);
+  for (const group of Array.from(groupsOf(delta.unsent())))
+    if (group.every(isMeant)) for (const change of group) delta.setChange(change, undefined);
 }
 
 function cannotLock({ message }: Failure): Failure {

@@ -7,7 +7,7 @@
  */
 import { CausalContext } from "@vclock/clock";
 import type { Meta } from "../meta.js";
-import { bySerial, type Change, type Draft } from "../state.js";
+import { bySerial, type Change, type StateChanges } from "../state.js";
 import { within } from "../view.js";
 
 /** The changes of one key in a merged push. */
@@ -18,7 +18,7 @@ export interface Merger {
 }
 
 /** @returns the changes to send, oldest first */
-export function merge(draft: Draft, mergers: readonly Merger[]): Change[] {
+export function merge(delta: StateChanges, mergers: readonly Merger[]): Change[] {
   const group = [Math.min(...mergers.map(({ kept }) => kept.serial)), mergers.length] as const;
   const changes = mergers.map(({ kept, others }): Change => {
     const merged = {
@@ -28,7 +28,7 @@ export function merge(draft: Draft, mergers: readonly Merger[]): Change[] {
     };
     const context = others.reduce((all, each) => all.merge(each.context), kept.context);
     const change = { ...kept, group, context, merged };
-    exchange(draft, [kept, ...others], [change]);
+    exchange(delta, [kept, ...others], [change]);
     return change;
   });
   return changes.sort(bySerial);
@@ -49,22 +49,26 @@ export function originalsOf(meta: Meta, change: Change): Change[] {
 }
 
 /** Puts the originals of a change back into the outbox, with these fields. */
-export function separate(draft: Draft, { key, serial }: Change, fields: Partial<Change>): void {
-  const current = draft.row(key).changes.filter((each) => each.serial === serial);
-  const originals = current.flatMap((each) => originalsOf(draft.meta, each));
+export function separate(
+  delta: StateChanges,
+  { key, serial }: Change,
+  fields: Partial<Change>,
+): void {
+  const current = delta.row(key).changes.filter((each) => each.serial === serial);
+  const originals = current.flatMap((each) => originalsOf(delta.meta, each));
   const changed = originals.map((each) => Object.assign({}, each, fields));
-  exchange(draft, current, changed);
+  exchange(delta, current, changed);
 }
 
 /** An earlier release leaves the changes of a refused push merged. */
-export function separateUnsent(draft: Draft): void {
-  for (const change of Array.from(draft.unsent())) if (change.merged) separate(draft, change, {});
+export function separateUnsent(delta: StateChanges): void {
+  for (const change of Array.from(delta.unsent())) if (change.merged) separate(delta, change, {});
 }
 
 /** Exchanges changes of one key. */
-function exchange(draft: Draft, removed: readonly Change[], added: readonly Change[]): void {
+function exchange(delta: StateChanges, removed: readonly Change[], added: readonly Change[]): void {
   const { key } = added[0] as Change;
   const serials = new Set(removed.map(({ serial }) => serial));
-  const kept = draft.row(key).changes.filter(({ serial }) => !serials.has(serial));
-  draft.setRow(key, { changes: [...kept, ...added].sort(bySerial) });
+  const kept = delta.row(key).changes.filter(({ serial }) => !serials.has(serial));
+  delta.setRow(key, { changes: [...kept, ...added].sort(bySerial) });
 }

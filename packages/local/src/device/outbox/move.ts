@@ -12,7 +12,7 @@ import { unfollow } from "../prefixes.js";
 import {
   bySerial,
   type Change,
-  type Draft,
+  type StateChanges,
   type Edit,
   type Failure,
   groupsOf,
@@ -41,33 +41,33 @@ export function movedKey(moves: Moves, key: string): string {
   return move === undefined ? key : move[1] + key.slice(move[0].length);
 }
 
-export function moveChanges(draft: Draft, moves: Moves): void {
+export function moveChanges(delta: StateChanges, moves: Moves): void {
   const isMoved = ({ key }: Change): boolean => movedKey(moves, key) !== key;
-  const flying = inFlight(draft);
+  const flying = inFlight(delta);
   if (flying.some((change) => isMoved(change) && change.receipt === undefined)) {
-    for (const change of flying) unsend(draft, change);
-    draft.setMeta({ flight: undefined });
+    for (const change of flying) unsend(delta, change);
+    delta.setMeta({ flight: undefined });
   }
-  const mover = new Mover(draft, moves);
-  for (const group of movableGroups(draft)) {
+  const mover = new Mover(delta, moves);
+  for (const group of movableGroups(delta)) {
     const isTooLong = group.some(({ key }) => utf8Length(movedKey(moves, key)) > KEY_BYTES_MAX);
     const isPending = group[0]?.error === undefined;
-    if (isTooLong) reject(draft, isPending ? group : [], TOO_LONG);
+    if (isTooLong) reject(delta, isPending ? group : [], TOO_LONG);
     // A pending change must stay behind the earlier changes of its keys.
     else if (group.some((change) => isMoved(change) || (isPending && mover.has(change.key))))
       mover.move(group);
-    else if (isPending) for (const change of group) moveReferences(draft, moves, change);
+    else if (isPending) for (const change of group) moveReferences(delta, moves, change);
   }
-  movePrefixes(draft, moves);
+  movePrefixes(delta, moves);
 }
 
 /** The unsent groups, and the whole groups that were rejected because of their keys. */
-function movableGroups(draft: Draft): Movable[][] {
-  const rejected = draft
+function movableGroups(delta: StateChanges): Movable[][] {
+  const rejected = delta
     .list("rejected")
     .filter(({ error }) => error.code === "VC_NOT_ALLOWED" || error.code === TOO_LONG.code);
   const whole = [...groupsOf(rejected)].filter((group) => group.length === group[0].group[1]);
-  const unsent = [...draft.unsent()].filter(({ isCleanup }) => !isCleanup);
+  const unsent = [...delta.unsent()].filter(({ isCleanup }) => !isCleanup);
   return [...groupsOf([...whole.flat(), ...unsent].sort(bySerial))];
 }
 
@@ -76,17 +76,17 @@ function movableGroups(draft: Draft): Movable[][] {
  * account's changes and open forms would cover them.
  */
 class Mover {
-  readonly #draft: Draft;
+  readonly #delta: StateChanges;
   readonly #moves: Moves;
   /** The meta that the old changes belong to. */
   readonly #meta: Meta;
   /** For each old key, the old and new dots of the changes that are still in the outbox. */
   readonly #made = new Map<string, { readonly before: Dot; readonly after: Dot }[]>();
 
-  constructor(draft: Draft, moves: Moves) {
-    this.#draft = draft;
+  constructor(delta: StateChanges, moves: Moves) {
+    this.#delta = delta;
     this.#moves = moves;
-    this.#meta = draft.meta;
+    this.#meta = delta.meta;
   }
 
   has(key: string): boolean {
@@ -94,12 +94,12 @@ class Mover {
   }
 
   move(group: readonly Movable[]): void {
-    const draft = this.#draft;
-    for (const change of group) takeOut(draft, change);
+    const delta = this.#delta;
+    for (const change of group) takeOut(delta, change);
     const edits = group.map((change) => this.#editOf(change));
-    for (const each of edits) dropIncrements(draft, each, this.#meta.serial);
-    const first = draft.meta.serial + 1;
-    edit(draft, edits);
+    for (const each of edits) dropIncrements(delta, each, this.#meta.serial);
+    const first = delta.meta.serial + 1;
+    edit(delta, edits);
     for (const [at, change] of group.entries()) {
       const before = localDot(this.#meta, change);
       const after = localDot(this.#meta, { serial: first + at });
@@ -135,28 +135,32 @@ class Mover {
   }
 }
 
-function takeOut(draft: Draft, change: Movable): void {
-  if (change.error === undefined) return draft.setChange(change, undefined);
-  const rejected = draft.row(change.key).rejected.filter(({ serial }) => serial !== change.serial);
-  draft.setRow(change.key, { rejected });
+function takeOut(delta: StateChanges, change: Movable): void {
+  if (change.error === undefined) return delta.setChange(change, undefined);
+  const rejected = delta.row(change.key).rejected.filter(({ serial }) => serial !== change.serial);
+  delta.setRow(change.key, { rejected });
 }
 
 /**
  * Drops the moved increments that an edit replaces. At the servers they would join the account's
  * counter, and the edit would replace that too.
  */
-function dropIncrements(draft: Draft, { key, amount, context }: Edit, lastSerial: number): void {
+function dropIncrements(
+  delta: StateChanges,
+  { key, amount, context }: Edit,
+  lastSerial: number,
+): void {
   if (amount !== undefined) return;
-  for (const change of draft.row(key).changes) {
+  for (const change of delta.row(key).changes) {
     const isMovedIncrement = change.amount !== undefined && change.serial > lastSerial;
-    if (isMovedIncrement && context?.covers(localDot(draft.meta, change)))
-      draft.setChange(change, undefined);
+    if (isMovedIncrement && context?.covers(localDot(delta.meta, change)))
+      delta.setChange(change, undefined);
   }
 }
 
-function moveReferences(draft: Draft, moves: Moves, change: Change): void {
+function moveReferences(delta: StateChanges, moves: Moves, change: Change): void {
   const value = withMovedFiles(moves, change.value);
-  if (value !== change.value) draft.setChange(change, { value });
+  if (value !== change.value) delta.setChange(change, { value });
 }
 
 /** Gives the references of files their new keys, at any depth. Other strings are the user's. */
@@ -178,17 +182,17 @@ function withMovedFiles(moves: Moves, value: Value | undefined): Value | undefin
 }
 
 /** Also drops the guest's own prefixes, which the servers would deny. */
-function movePrefixes(draft: Draft, moves: Moves): void {
-  const { collections = [] } = draft.meta;
+function movePrefixes(delta: StateChanges, moves: Moves): void {
+  const { collections = [] } = delta.meta;
   const moved = collections.map((prefix) => movedKey(moves, prefix));
   // The device must rescue the moved records, even before the app opens their collection.
   if (moved.some((prefix, at) => prefix !== collections[at]))
-    draft.setMeta({ collections: union(moved, []) });
-  for (const prefix of wantedOf(draft.meta)) {
+    delta.setMeta({ collections: union(moved, []) });
+  for (const prefix of wantedOf(delta.meta)) {
     const target = movedKey(moves, prefix);
     if (target === prefix) continue;
-    const wasFollowed = draft.meta.followed.includes(prefix);
-    unfollow(draft, prefix);
-    if (wasFollowed) draft.setMeta({ followed: union(draft.meta.followed, [target]) });
+    const wasFollowed = delta.meta.followed.includes(prefix);
+    unfollow(delta, prefix);
+    if (wasFollowed) delta.setMeta({ followed: union(delta.meta.followed, [target]) });
   }
 }

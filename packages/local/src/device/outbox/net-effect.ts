@@ -3,7 +3,7 @@ import { CausalContext, VersionVector } from "@vclock/clock";
 import { partOf, requestFrameBytesMax, utf8Length } from "@vclock/protocol";
 import { isWithin } from "@vclock/protocol/internal";
 import { localDot } from "../meta.js";
-import type { Change, Draft } from "../state.js";
+import type { Change, StateChanges } from "../state.js";
 import { withRealDots } from "../view.js";
 import { bytesOf, CONTEXT_BYTES, PUSH_CHANGES_MAX } from "./check.js";
 import { type Group, takesAway } from "./dependencies.js";
@@ -49,13 +49,13 @@ export interface Trial extends Totals {
 export class NetEffect {
   readonly groups: Set<Group> = new Set();
   totals: Totals = ZERO;
-  readonly #draft: Draft;
+  readonly #delta: StateChanges;
   readonly #limits: RequestLimits;
   readonly #byKey = new Map<string, KeyEffect>();
   #part: number | undefined;
 
-  constructor(draft: Draft, limits: RequestLimits) {
-    this.#draft = draft;
+  constructor(delta: StateChanges, limits: RequestLimits) {
+    this.#delta = delta;
     this.#limits = limits;
   }
 
@@ -91,14 +91,14 @@ export class NetEffect {
   mergers(): Merger[] {
     const changes = new Set([...this.groups].flatMap((group) => group.changes));
     return Array.from(this.#byKey, ([key, { live }]) => {
-      const all = this.#draft.row(key).changes.filter((each) => changes.has(each));
+      const all = this.#delta.row(key).changes.filter((each) => changes.has(each));
       const kept = (live[0] ?? all.at(-1)) as Change;
       return { kept, others: all.filter((each) => each !== kept) };
     });
   }
 
   #after(before: KeyEffect, change: Change, part: number): KeyEffect {
-    const { meta } = this.#draft;
+    const { meta } = this.#delta;
     const live = before.live.filter(
       (each) => !change.context.covers(localDot(meta, each)) || isRemoval(meta, each),
     );
@@ -113,17 +113,20 @@ export class NetEffect {
       requestBytes: bytesOf([sent]) + CONTEXT_BYTES,
       misfits:
         live.length <= 1 && sent.amount === undefined && isInPart && !goesAlone(change) ? 0 : 1,
-      ...growthOf(this.#draft, { ...sent, context }),
+      ...growthOf(this.#delta, { ...sent, context }),
     };
   }
 }
 
-function growthOf(draft: Draft, change: Change): Pick<Totals, "growthBytes" | "unsureBytes"> {
-  const { meta } = draft;
+function growthOf(
+  delta: StateChanges,
+  change: Change,
+): Pick<Totals, "growthBytes" | "unsureBytes"> {
+  const { meta } = delta;
   const { key, value } = change;
-  const row = draft.row(key);
+  const row = delta.row(key);
   const fixedBytes = VERSION_BYTES + utf8Length(key) + utf8Length(meta.owner.user ?? "");
-  const addedBytes = takesAway(draft, change) ? 0 : fixedBytes + (value?.bytes.length ?? 0);
+  const addedBytes = takesAway(delta, change) ? 0 : fixedBytes + (value?.bytes.length ?? 0);
   if (row.versions.length === 0) {
     // A prefix that is no longer followed has no versions, but the context still covers some.
     const hasSeenSome = !VersionVector.empty

@@ -5,7 +5,7 @@ import { expect, test } from "vitest";
 import { startOver } from "../cut/lost.js";
 import { destroy } from "../lifecycle.js";
 import { firstMeta } from "../meta.js";
-import { Draft, type Failure, State } from "../state.js";
+import { StateChanges, type Failure, State } from "../state.js";
 import { discard, pendingOf } from "./discard.js";
 import { edit } from "./edit.js";
 import { acknowledged, takeWriter } from "./outcome.js";
@@ -26,10 +26,10 @@ class Device {
   readonly state = new State({ ...firstMeta("d"), followed: ["a/"] });
   #counter = 0;
 
-  step<R>(step: (draft: Draft) => R): R {
-    const draft = new Draft(this.state);
-    const result = step(draft);
-    this.state.apply(draft);
+  step<R>(step: (delta: StateChanges) => R): R {
+    const delta = new StateChanges(this.state);
+    const result = step(delta);
+    this.state.apply(delta);
     return result;
   }
 
@@ -41,7 +41,7 @@ class Device {
       value: valueOf(size),
       atMs: 0,
     }));
-    this.step((draft) => edit(draft, edits));
+    this.step((delta) => edit(delta, edits));
     return new Tracker(
       this.state.meta,
       edits.map(({ key }, at) => ({ key, serial: first + at })),
@@ -49,18 +49,18 @@ class Device {
   }
 
   accept(): void {
-    this.step((draft) => {
-      nextPush(draft, OPTIONS);
+    this.step((delta) => {
+      nextPush(delta, OPTIONS);
       const nextDot = () => ({ node: SERVER, counter: ++this.#counter });
-      const dots = inFlight(draft).map(nextDot);
-      const receipt = { number: draft.meta.push, print: 0, dots, dot: nextDot() };
-      acknowledged(draft, draft.meta, receipt, { parts: 1, user: undefined, nowMs: 0 });
+      const dots = inFlight(delta).map(nextDot);
+      const receipt = { number: delta.meta.push, print: 0, dots, dot: nextDot() };
+      acknowledged(delta, delta.meta, receipt, { parts: 1, user: undefined, nowMs: 0 });
     });
   }
 
   refuse(error: Failure): number | undefined {
-    this.step((draft) => nextPush(draft, OPTIONS));
-    return this.step((draft) => refused(draft, draft.meta, error, 0));
+    this.step((delta) => nextPush(delta, OPTIONS));
+    return this.step((delta) => refused(delta, delta.meta, error, 0));
   }
 
   sendMerged(): void {
@@ -69,21 +69,21 @@ class Device {
       lastSerial: Infinity,
       tried: new Set<string>(),
     };
-    this.step((draft) => {
-      const attempt = nextAttempt(draft, round, { parts: 1, valueBytesMax: VALUE_BYTES_MAX });
-      nextPush(draft, { ...OPTIONS, chosen: attempt?.changes });
+    this.step((delta) => {
+      const attempt = nextAttempt(delta, round, { parts: 1, valueBytesMax: VALUE_BYTES_MAX });
+      nextPush(delta, { ...OPTIONS, chosen: attempt?.changes });
     });
   }
 }
 
 test.each<[string, (device: Device) => unknown]>([
   ["a denial", (device) => device.refuse(DENIED)],
-  ["a change of the writer", (device) => device.step((draft) => takeWriter(draft, "other"))],
+  ["a change of the writer", (device) => device.step((delta) => takeWriter(delta, "other"))],
   [
     "a loss at the servers",
     (device) => {
       device.accept();
-      device.step((draft) => startOver(draft, 0));
+      device.step((delta) => startOver(delta, 0));
     },
   ],
 ])("after %s, the groups of a merged push are as they were made", (_, end) => {
@@ -94,7 +94,7 @@ test.each<[string, (device: Device) => unknown]>([
   device.sendMerged();
   expect([device.state.sent.size, device.state.pendingCount]).toEqual([2, 3]);
   end(device);
-  expect(device.step((draft) => [...draft.unsent()])).toMatchObject(made);
+  expect(device.step((delta) => [...delta.unsent()])).toMatchObject(made);
   expect(tracker.outcome(device.state)).toEqual({ type: "stored" });
 });
 
@@ -102,15 +102,15 @@ test("outcomes are known after the fact, even for keys outside the prefixes", ()
   const device = new Device();
   const trackers = [device.write({ join: 1 }), device.write({ join: 2 })];
   device.refuse(DENIED);
-  device.step((draft) => discard(draft, draft.meta.serial));
+  device.step((delta) => discard(delta, delta.meta.serial));
   trackers.push(device.write({ join: 3 }));
   device.accept();
   trackers.push(device.write({ join: 4 }));
-  device.step((draft) => discard(draft, draft.meta.serial));
+  device.step((delta) => discard(delta, delta.meta.serial));
   trackers.push(device.write({ join: 5 }));
   const types = (): string[] => trackers.map((each) => each.outcome(device.state).type);
   expect(types()).toEqual(["rejected", "rejected", "confirmed", "lost", "stored"]);
-  device.step((draft) => destroy(draft, "next"));
+  device.step((delta) => destroy(delta, "next"));
   expect(types()).toEqual(["rejected", "rejected", "confirmed", "lost", "lost"]);
 });
 
@@ -119,7 +119,7 @@ test("outcomes stay right after more discards than have a trace of their own", (
   const trackers = Array.from({ length: 100 }, (_, at) => {
     const tracker = device.write({ [`key${at}`]: 1 });
     if (at === 5) device.accept();
-    else device.step((draft) => discard(draft, draft.meta.serial));
+    else device.step((delta) => discard(delta, delta.meta.serial));
     return tracker;
   });
   const types = trackers.map((each) => each.outcome(device.state).type);
@@ -132,11 +132,11 @@ test("a confirmed change is lost when the servers lose its version", () => {
   const tracker = device.write({ "a/1": 1 });
   device.accept();
   expect(tracker.outcome(device.state)).toEqual({ type: "confirmed" });
-  device.step((draft) => {
+  device.step((delta) => {
     const versions = [{ dot: { node: SERVER, counter: 1 }, value: valueOf(1) }];
-    draft.setRow("a/1", { versions, changes: [] });
-    draft.setMeta({ clock: VersionVector.empty.with(SERVER, 2) });
-    startOver(draft, 0);
+    delta.setRow("a/1", { versions, changes: [] });
+    delta.setMeta({ clock: VersionVector.empty.with(SERVER, 2) });
+    startOver(delta, 0);
   });
   expect(tracker.outcome(device.state)).toEqual({ type: "lost" });
 });

@@ -5,7 +5,13 @@ import { isWithin, JOIN, spaceKeyOf } from "@vclock/protocol/internal";
 import { rememberSpaceState } from "../membership/losses.js";
 import { activeOf, type Meta, type Refused } from "../meta.js";
 import { learnName } from "../owner.js";
-import { type Change, type StoredVersion, type Draft, type Failure, groupsOf } from "../state.js";
+import {
+  type Change,
+  type StoredVersion,
+  type StateChanges,
+  type Failure,
+  groupsOf,
+} from "../state.js";
 import { versionsOf } from "../view.js";
 import { PUSH_CHANGES_MAX } from "./check.js";
 import { afterConfirmation } from "./endings.js";
@@ -43,9 +49,9 @@ export function isInFlight(meta: Meta, { writer, push, resets }: Sending): boole
 }
 
 /** Takes a receipt from a reply or a pull. Only the first one for the push in flight counts. */
-export function confirm(draft: Draft, { dots, ...receipt }: Receipt, parts: number): void {
-  const { push, flight, confirmed, ahead } = draft.meta;
-  const changes = receipt.number === push ? inFlight(draft) : [];
+export function confirm(delta: StateChanges, { dots, ...receipt }: Receipt, parts: number): void {
+  const { push, flight, confirmed, ahead } = delta.meta;
+  const changes = receipt.number === push ? inFlight(delta) : [];
   const [first] = changes;
   if (first === undefined || first.receipt !== undefined) return;
   const { dot } = receipt;
@@ -55,44 +61,49 @@ export function confirm(draft: Draft, { dots, ...receipt }: Receipt, parts: numb
   for (const [back, change] of [...changes].reverse().entries()) {
     const before = { ...next, counter: next.counter - 1 };
     const own = change.amount === undefined ? dots.at(-1 - back) : before;
-    draft.setChange(change, { receipt: dot, dot: own });
+    delta.setChange(change, { receipt: dot, dot: own });
     next = own ?? next;
   }
-  afterConfirmation(draft, changes);
+  afterConfirmation(delta, changes);
   const part = partOf(first.key, parts);
-  draft.setMeta({
+  delta.setMeta({
     confirmed: CausalContext.of(confirmed, [dot]).ceiling(),
     ahead: [...ahead.filter((each) => each.part !== part), { part, dot }],
   });
   // The servers themselves count a duplicate of an increment only once.
   if (flight === "repeat" && changes.some(({ amount }) => amount === undefined))
-    noteRepeat(draft, receipt);
+    noteRepeat(delta, receipt);
 }
 
 /** From now on, any other receipt with this number shows duplicates. */
-export function noteRepeat(draft: Draft, receipt: Omit<Receipt, "dots">): void {
-  draft.setMeta({ repeats: [...draft.meta.repeats, receipt].slice(-REPEATS_MAX) });
+export function noteRepeat(delta: StateChanges, receipt: Omit<Receipt, "dots">): void {
+  delta.setMeta({ repeats: [...delta.meta.repeats, receipt].slice(-REPEATS_MAX) });
 }
 
 /** A majority of the servers has the push. */
-export function acknowledged(draft: Draft, sent: Sending, receipt: Receipt, at: Arrival): void {
-  if (!isInFlight(draft.meta, sent)) return;
-  confirm(draft, receipt, at.parts);
-  const changes = inFlight(draft);
-  const { groupsMax = Infinity } = draft.meta;
+export function acknowledged(
+  delta: StateChanges,
+  sent: Sending,
+  receipt: Receipt,
+  at: Arrival,
+): void {
+  if (!isInFlight(delta.meta, sent)) return;
+  confirm(delta, receipt, at.parts);
+  const changes = inFlight(delta);
+  const { groupsMax = Infinity } = delta.meta;
   const { number, dot } = receipt;
-  draft.setMeta({
+  delta.setMeta({
     flight: undefined,
     groupsMax: groupsMax < PUSH_CHANGES_MAX ? 2 * groupsMax : undefined,
     witness: { number, dot, key: (changes[0] as Change).key, user: at.user, atMs: at.nowMs },
   });
-  settle(draft, changes);
+  settle(delta, changes);
 }
 
 /** Removes the changes that are acknowledged, and are in the cut or never will be. */
-export function settle(draft: Draft, changes: readonly Change[] = draft.sent()): void {
-  const { clock, copied, flight, push, refused } = draft.meta;
-  const active = activeOf(draft.meta);
+export function settle(delta: StateChanges, changes: readonly Change[] = delta.sent()): void {
+  const { clock, copied, flight, push, refused } = delta.meta;
+  const active = activeOf(delta.meta);
   // The denial of a space can mean that a restore has lost the user's role, and the change.
   const keepsData = ({ prefix, state, isRevoked }: Refused): boolean =>
     state === "too-large" || (!isRevoked && spaceKeyOf(prefix) !== undefined);
@@ -103,75 +114,75 @@ export function settle(draft: Draft, changes: readonly Change[] = draft.sent()):
     const isPulled = isWithin(active, key);
     if (isPulled && !(isWithin(copied, key) && clock.covers(receipt))) continue;
     if (!isPulled && isWithin(setAside, key) && spaceKeyOf(key)?.path !== JOIN)
-      keepShowing(draft, change);
-    const written = dot && draft.row(key).versions.find((each) => dotsEqual(each.dot, dot));
-    if (written !== undefined && change.amount === undefined) learnName(draft, written);
-    rememberSpaceState(draft, change);
-    leave(draft, change, dot);
+      keepShowing(delta, change);
+    const written = dot && delta.row(key).versions.find((each) => dotsEqual(each.dot, dot));
+    if (written !== undefined && change.amount === undefined) learnName(delta, written);
+    rememberSpaceState(delta, change);
+    leave(delta, change, dot);
   }
 }
 
 /** Applies a change to the copy's versions, because no pull will bring it back. */
-function keepShowing(draft: Draft, change: Change): void {
+function keepShowing(delta: StateChanges, change: Change): void {
   const { key, dot, atMs } = change;
-  const shown = versionsOf(draft.meta, { ...draft.row(key), changes: [change] }, atMs);
+  const shown = versionsOf(delta.meta, { ...delta.row(key), changes: [change] }, atMs);
   const withDot = (each: StoredVersion): StoredVersion =>
-    dot && each.dot.node === draft.meta.node ? { ...each, dot, user: draft.meta.owner.user } : each;
+    dot && each.dot.node === delta.meta.node ? { ...each, dot, user: delta.meta.owner.user } : each;
   const versions = shown.map(withDot);
-  draft.setRow(key, { versions });
+  delta.setRow(key, { versions });
 }
 
 /** Takes a change out of the outbox. @param dot of its version */
-export function leave(draft: Draft, change: Change, dot: Dot | undefined): void {
+export function leave(delta: StateChanges, change: Change, dot: Dot | undefined): void {
   const { key, serial } = change;
-  draft.setChange(change, undefined);
-  const { lost } = draft.row(key);
+  delta.setChange(change, undefined);
+  const { lost } = delta.row(key);
   if (lost.some(({ isReplaced }) => isReplaced))
-    draft.setRow(key, { lost: lost.filter(({ isReplaced }) => !isReplaced) });
+    delta.setRow(key, { lost: lost.filter(({ isReplaced }) => !isReplaced) });
   if (dot === undefined) return;
-  const { versions, aliases } = draft.row(key);
+  const { versions, aliases } = delta.row(key);
   const kept = aliases.filter((alias) => versions.some((each) => dotsEqual(each.dot, alias.dot)));
-  draft.setRow(key, { aliases: [...kept, { serial, dot }] });
+  delta.setRow(key, { aliases: [...kept, { serial, dot }] });
 }
 
 /** Takes a change out of its push, so that it is sent again. */
-export function unsend(draft: Draft, change: Change, fields: Partial<Change> = {}): void {
-  separate(draft, change, { ...UNSENT, ...fields });
+export function unsend(delta: StateChanges, change: Change, fields: Partial<Change> = {}): void {
+  separate(delta, change, { ...UNSENT, ...fields });
 }
 
 /** Moves a group from the outbox to the rejected changes, if it is the user's. */
-export function reject(draft: Draft, given: readonly Change[], error: Failure): void {
+export function reject(delta: StateChanges, given: readonly Change[], error: Failure): void {
   // The rejection of an earlier group may have changed this one.
   const changes = given.flatMap(({ key, serial }) =>
-    draft.row(key).changes.filter((each) => each.serial === serial),
+    delta.row(key).changes.filter((each) => each.serial === serial),
   );
-  if (changes.some(isLibraryWriteBack)) return giveUpWriteBack(draft, changes, error);
+  if (changes.some(isLibraryWriteBack)) return giveUpWriteBack(delta, changes, error);
   for (const change of changes) {
-    draft.setChange(change, undefined);
-    const { rejected } = draft.row(change.key);
+    delta.setChange(change, undefined);
+    const { rejected } = delta.row(change.key);
     if (!change.isCleanup)
-      draft.setRow(change.key, { rejected: [...rejected, { ...change, error }] });
+      delta.setRow(change.key, { rejected: [...rejected, { ...change, error }] });
   }
-  takeOutOfWriteBack(draft, changes);
+  takeOutOfWriteBack(delta, changes);
 }
 
 /** Rejects each unsent group that has one of these keys. */
 export function rejectUnsent(
-  draft: Draft,
+  delta: StateChanges,
   isMeant: (key: string) => boolean,
   error: Failure,
 ): void {
-  for (const group of Array.from(groupsOf(draft.unsent())))
-    if (group.some(({ key }) => isMeant(key))) reject(draft, group, error);
+  for (const group of Array.from(groupsOf(delta.unsent())))
+    if (group.some(({ key }) => isMeant(key))) reject(delta, group, error);
 }
 
 /**
  * The servers have other pushes of this writer: a copy of the storage is, or was, in use.
  * @param writer a new random id
  */
-export function takeWriter(draft: Draft, writer: string): void {
-  const changes = inFlight(draft);
-  for (const change of changes) if (change.receipt === undefined) unsend(draft, change);
-  draft.setMeta({ writer, flight: undefined, repeats: [], ahead: [], witness: undefined });
-  settle(draft, changes);
+export function takeWriter(delta: StateChanges, writer: string): void {
+  const changes = inFlight(delta);
+  for (const change of changes) if (change.receipt === undefined) unsend(delta, change);
+  delta.setMeta({ writer, flight: undefined, repeats: [], ahead: [], witness: undefined });
+  settle(delta, changes);
 }

@@ -12,7 +12,7 @@ import { addRequest } from "@vclock/protocol/internal";
 import { assert } from "../assert.js";
 import { freeGroups, heldChanges } from "../membership/holds.js";
 import { type Meta, sessionOf } from "../meta.js";
-import type { Change, Draft } from "../state.js";
+import type { Change, StateChanges } from "../state.js";
 import { dotsOf, withRealDots } from "../view.js";
 import { markBatch, spelledOut } from "./batch.js";
 import { bytesOf, CONTEXT_BYTES } from "./check.js";
@@ -48,23 +48,23 @@ export interface PushOptions {
 }
 
 /** The push in flight, to resend it, or else the next one. */
-export function nextPush(draft: Draft, options: PushOptions): Push | undefined {
-  if (draft.meta.flight === undefined) {
-    const chosen = options.chosen ?? choose(draft, options);
+export function nextPush(delta: StateChanges, options: PushOptions): Push | undefined {
+  if (delta.meta.flight === undefined) {
+    const chosen = options.chosen ?? choose(delta, options);
     if (chosen.length === 0) return undefined;
-    const push = nextNumber(draft.meta, chosen, options);
-    for (const change of chosen) draft.setChange(change, { push });
-    markBatch(draft, chosen, push);
-    draft.setMeta({ push, flight: "first" });
-  } else if (draft.meta.flight === "first") {
-    draft.setMeta({ flight: "repeat" });
+    const push = nextNumber(delta.meta, chosen, options);
+    for (const change of chosen) delta.setChange(change, { push });
+    markBatch(delta, chosen, push);
+    delta.setMeta({ push, flight: "first" });
+  } else if (delta.meta.flight === "first") {
+    delta.setMeta({ flight: "repeat" });
   }
-  return requestOf(draft, spelledOut(inFlight(draft)), options);
+  return requestOf(delta, spelledOut(inFlight(delta)), options);
 }
 
-export function inFlight(draft: Draft): readonly Change[] {
-  const { flight, push } = draft.meta;
-  return flight === undefined ? [] : draft.sent().filter((each) => each.push === push);
+export function inFlight(delta: StateChanges): readonly Change[] {
+  const { flight, push } = delta.meta;
+  return flight === undefined ? [] : delta.sent().filter((each) => each.push === push);
 }
 
 /**
@@ -81,29 +81,29 @@ function nextNumber(
   return least + Math.floor(random * NUMBERS_PER_MS);
 }
 
-function choose(draft: Draft, options: PushOptions): readonly Change[] {
-  const urgent = unsentMembership(draft).filter((change) => goesFirst(draft.meta, change));
-  const held = urgent.length > 0 ? heldChanges(draft) : undefined;
+function choose(delta: StateChanges, options: PushOptions): readonly Change[] {
+  const urgent = unsentMembership(delta).filter((change) => goesFirst(delta.meta, change));
+  const held = urgent.length > 0 ? heldChanges(delta) : undefined;
   const first = urgent.find(({ serial }) => !held?.has(serial));
-  return first === undefined ? oldest(draft, options) : [first];
+  return first === undefined ? oldest(delta, options) : [first];
 }
 
 /**
  * The oldest groups that one request can have. A later change of the same key waits for the dot of
  * the earlier one.
  */
-function oldest(draft: Draft, options: PushOptions): readonly Change[] {
+function oldest(delta: StateChanges, options: PushOptions): readonly Change[] {
   const { parts, bytesMax, changesMax, takesBatches } = options;
   const chosen = new Map<string, Change>();
   let first: Change | undefined;
   let bytes = 0;
   let groups = 0;
   let part = 0;
-  let overtakes = draft.base.unsent.size > IN_ORDER_MAX ? OVERTAKEN_MAX : 0;
+  let overtakes = delta.base.unsent.size > IN_ORDER_MAX ? OVERTAKEN_MAX : 0;
   const fits = ({ key }: Change): boolean => !chosen.has(key) && partOf(key, parts) === part;
   const needsOwnPush = (change: Change): boolean =>
     goesAlone(change) || (change.amount !== undefined && (!takesBatches || !!change.isRetry));
-  for (const group of freeGroups(draft)) {
+  for (const group of freeGroups(delta)) {
     if (first === undefined) {
       first = group[0];
       part = partOf(first.key, parts);
@@ -115,14 +115,18 @@ function oldest(draft: Draft, options: PushOptions): readonly Change[] {
     const isAlone = group.some(needsOwnPush);
     if (groups > 0 && (isAlone || !(hasRoom && group.every(fits)))) break;
     for (const change of group) chosen.set(change.key, change);
-    if (++groups === draft.meta.groupsMax || isAlone) break;
+    if (++groups === delta.meta.groupsMax || isAlone) break;
   }
   return [...chosen.values()];
 }
 
-function requestOf(draft: Draft, changes: readonly Change[], { parts, nowMs }: PushOptions): Push {
-  const { meta } = draft;
-  const [first, ...others] = changes.map((change) => keyChange(draft, change, nowMs));
+function requestOf(
+  delta: StateChanges,
+  changes: readonly Change[],
+  { parts, nowMs }: PushOptions,
+): Push {
+  const { meta } = delta;
+  const [first, ...others] = changes.map((change) => keyChange(delta, change, nowMs));
   assert(first !== undefined, "a push has no changes");
   const { key, value, context, ttlMs } = first;
   const ahead = meta.ahead.filter(({ part }) => part === partOf(key, parts));
@@ -147,12 +151,12 @@ function requestOf(draft: Draft, changes: readonly Change[], { parts, nowMs }: P
   return { type: "update", ...write, value, ttlMs, others };
 }
 
-function keyChange(draft: Draft, change: Change, nowMs: number): KeyChange {
+function keyChange(delta: StateChanges, change: Change, nowMs: number): KeyChange {
   const { key, value, expiresAtMs } = change;
-  const row = draft.row(key);
-  const { cut, dots } = withRealDots(draft.meta, row, change);
+  const row = delta.row(key);
+  const { cut, dots } = withRealDots(delta.meta, row, change);
   // This leaves out local dots, and those that the servers have lost.
-  const known = CausalContext.of(sessionOf(draft.meta), row.versions.flatMap(dotsOf)).ceiling();
+  const known = CausalContext.of(sessionOf(delta.meta), row.versions.flatMap(dotsOf)).ceiling();
   const kept = dots.filter((dot) => known.covers(dot));
   // An expired update is still sent, because it replaces what it has seen.
   const ttlMs = expiresAtMs && Math.min(Math.max(1, Math.round(expiresAtMs - nowMs)), TTL_MS_MAX);

@@ -9,7 +9,7 @@
  */
 import { isWithin } from "@vclock/protocol/internal";
 import { heldChanges } from "../membership/holds.js";
-import type { Change, Draft } from "../state.js";
+import type { Change, StateChanges } from "../state.js";
 import { PUSH_CHANGES_MAX } from "./check.js";
 import { type Group, relatedSets, takesAway, unsentGroups } from "./dependencies.js";
 import { merge, separateUnsent } from "./merged.js";
@@ -31,7 +31,7 @@ export interface Attempt {
 }
 
 interface Search {
-  readonly draft: Draft;
+  readonly delta: StateChanges;
   readonly limits: RequestLimits;
   readonly blocked: Group;
   /** The room that the blocked group needs, which is more than the user has. */
@@ -51,38 +51,38 @@ const FREEING: Filter = (trial, { totals }) =>
  * @returns `undefined` at the end of the round, or while a push is in flight
  */
 export function nextAttempt(
-  draft: Draft,
+  delta: StateChanges,
   round: Round,
   limits: RequestLimits,
 ): Attempt | undefined {
-  if (draft.meta.flight !== undefined) return undefined;
-  separateUnsent(draft);
-  for (const groups of candidates(draft, round, limits)) {
+  if (delta.meta.flight !== undefined) return undefined;
+  separateUnsent(delta);
+  for (const groups of candidates(delta, round, limits)) {
     const [first] = groups;
     if (first === undefined) continue;
     const name = [first.changes[0].serial, groups.at(-1)?.changes[0].serial, groups.length].join();
     if (round.tried.has(name)) continue;
     if (groups.length === 1) return { name, changes: first.changes };
-    const net = new NetEffect(draft, limits);
+    const net = new NetEffect(delta, limits);
     for (const group of groups) net.with(group).keep();
-    return { name, changes: merge(draft, net.mergers()) };
+    return { name, changes: merge(delta, net.mergers()) };
   }
   return undefined;
 }
 
 /** What is worth an attempt, starting with what disturbs the order least. */
 function* candidates(
-  draft: Draft,
+  delta: StateChanges,
   round: Round,
   limits: RequestLimits,
 ): Generator<readonly Group[]> {
-  const held = heldChanges(draft);
-  const unsent = [...draft.unsent()].filter(({ serial }) => !held.has(serial));
-  const helpful = new Set(unsent.filter((change) => mayHelp(draft, change)));
+  const held = heldChanges(delta);
+  const unsent = [...delta.unsent()].filter(({ serial }) => !held.has(serial));
+  const helpful = new Set(unsent.filter((change) => mayHelp(delta, change)));
   if (helpful.size === 0) return;
   const isHelpful = ({ changes }: Group): boolean => changes.some((each) => helpful.has(each));
-  const isUrgent = ({ changes }: Group): boolean => goesFirst(draft.meta, changes[0]);
-  const groups = unsentGroups(draft, unsent).filter(
+  const isUrgent = ({ changes }: Group): boolean => goesFirst(delta.meta, changes[0]);
+  const groups = unsentGroups(delta, unsent).filter(
     (group) => group.changes[0].serial <= round.lastSerial || isUrgent(group),
   );
   // A cleanup is never merged (D-4).
@@ -94,10 +94,10 @@ function* candidates(
   );
   if (blocked === undefined) return;
   const search = {
-    draft,
+    delta,
     limits,
     blocked,
-    blockedBytes: new NetEffect(draft, limits).with(blocked).growthBytes,
+    blockedBytes: new NetEffect(delta, limits).with(blocked).growthBytes,
   };
   const others = groups.filter((group) => group !== blocked && isHelpful(group));
   const independent = others.filter(({ buildsOn }) => buildsOn.size === 0);
@@ -108,7 +108,7 @@ function* candidates(
   yield best(search, others, FREEING);
   // Alone, a group that is not allowed gets rejected.
   for (const group of independent) {
-    const isFree = group.changes.every((change) => takesAway(draft, change));
+    const isFree = group.changes.every((change) => takesAway(delta, change));
     // The user waits for a join, and it needs little room.
     yield isFree || isJoin(group.changes[0]) ? [group] : best(search, [group], ALL);
   }
@@ -121,17 +121,17 @@ function* candidates(
 }
 
 /** `false` for a change that just adds a key. A long outbox usually has little else. */
-function mayHelp(draft: Draft, change: Change): boolean {
-  const { versions, changes } = draft.row(change.key);
+function mayHelp(delta: StateChanges, change: Change): boolean {
+  const { versions, changes } = delta.row(change.key);
   const isNew =
-    versions.length === 0 && changes.length === 1 && isWithin(draft.meta.copied, change.key);
-  return !isNew || change.value === undefined || goesFirst(draft.meta, change) || goesAlone(change);
+    versions.length === 0 && changes.length === 1 && isWithin(delta.meta.copied, change.key);
+  return !isNew || change.value === undefined || goesFirst(delta.meta, change) || goesAlone(change);
 }
 
 /** The start of a list that fits a request and needs the least room, if it has a chance. */
 function best(search: Search, groups: readonly Group[], filter: Filter): Group[] {
-  const { draft, limits, blocked, blockedBytes } = search;
-  const net = new NetEffect(draft, limits);
+  const { delta, limits, blocked, blockedBytes } = search;
+  const net = new NetEffect(delta, limits);
   let found = { count: 0, growthBytes: Infinity };
   for (const group of groups) {
     const trial = net.supports(group) ? net.with(group) : undefined;

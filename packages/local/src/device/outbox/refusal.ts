@@ -2,7 +2,7 @@
 import { lacksSpaceFeature, memberOf, spaceKeyOf } from "@vclock/protocol/internal";
 import { forgetSpares } from "../cut/spares.js";
 import { localDot } from "../meta.js";
-import { type Change, type Draft, type Failure, groupsOf } from "../state.js";
+import { type Change, type StateChanges, type Failure, groupsOf } from "../state.js";
 import { discardUnwanted } from "./discard.js";
 import { mayDrop, replace } from "./edit.js";
 import {
@@ -26,37 +26,37 @@ import { isLibraryWriteBack } from "./write-back.js";
  * @returns the serial of a change that waits for room
  */
 export function refused(
-  draft: Draft,
+  delta: StateChanges,
   sent: Sending,
   error: Failure,
   sentAtMs: number,
 ): number | undefined {
-  if (!isInFlight(draft.meta, sent)) return undefined;
-  const changes = inFlight(draft);
+  if (!isInFlight(delta.meta, sent)) return undefined;
+  const changes = inFlight(delta);
   const [first] = changes;
   const groups = [...groupsOf(changes)].length;
-  draft.setMeta({ flight: undefined, groupsMax: Math.ceil(groups / 2) });
+  delta.setMeta({ flight: undefined, groupsMax: Math.ceil(groups / 2) });
   // With a receipt, an earlier attempt was applied.
   if (first === undefined || first.receipt !== undefined) {
-    settle(draft, changes);
+    settle(delta, changes);
     return undefined;
   }
-  for (const change of changes) unsend(draft, change, { wasRefused: true });
-  if (discardUnwanted(draft)) return undefined;
+  for (const change of changes) unsend(delta, change, { wasRefused: true });
+  if (discardUnwanted(delta)) return undefined;
   const isAlone = groups === 1 && first.merged === undefined;
   // A rescue or a resend does not wait for room, because the user's changes would wait behind it.
   const givesWay = isAlone && isLibraryWriteBack(first) && !isRestriction(first);
   if (error.detail !== "quota" || givesWay) {
-    if (isAlone) rejectGroup(draft, changes, isDeletion(first) ? error : explained(error));
+    if (isAlone) rejectGroup(delta, changes, isDeletion(first) ? error : explained(error));
     return undefined;
   }
-  dropValues(draft, changes, sentAtMs);
+  dropValues(delta, changes, sentAtMs);
   const group = changes.flatMap(({ key, serial }) =>
-    draft.row(key).changes.filter((each) => each.serial === serial),
+    delta.row(key).changes.filter((each) => each.serial === serial),
   );
   const hasShrunk = group.some(({ value }, at) => value !== changes[at]?.value);
-  if (!isAlone || hasShrunk || dropIfReplaced(draft, group)) return undefined;
-  for (const change of group) draft.setChange(change, { quotaError: error });
+  if (!isAlone || hasShrunk || dropIfReplaced(delta, group)) return undefined;
+  for (const change of group) delta.setChange(change, { quotaError: error });
   return first.serial;
 }
 
@@ -64,11 +64,16 @@ export function refused(
  * An older server has refused a batch, so its changes are sent again in other pushes. A server that
  * was cut off may have applied it all the same. A receipt with a local dot stands for those pushes.
  */
-export function splitBatch(draft: Draft, sent: Sending, error: Failure, sentAtMs: number): void {
-  const [first] = isInFlight(draft.meta, sent) ? inFlight(draft) : [];
+export function splitBatch(
+  delta: StateChanges,
+  sent: Sending,
+  error: Failure,
+  sentAtMs: number,
+): void {
+  const [first] = isInFlight(delta.meta, sent) ? inFlight(delta) : [];
   if (first !== undefined && first.receipt === undefined)
-    noteRepeat(draft, { number: sent.push, print: 0, dot: localDot(draft.meta, first) });
-  refused(draft, sent, error, sentAtMs);
+    noteRepeat(delta, { number: sent.push, print: 0, dot: localDot(delta.meta, first) });
+  refused(delta, sent, error, sentAtMs);
 }
 
 /** A deletion has an explanation of its own, in `endings.ts`. */
@@ -78,50 +83,50 @@ function explained(error: Failure): Failure {
   return { code: "VC_OUTDATED_SERVER", message };
 }
 
-function rejectGroup(draft: Draft, group: readonly Change[], error: Failure): void {
-  reject(draft, group, group[0]?.isRetry ? { ...error, detail: "maybe-applied" } : error);
-  for (const removal of group.filter((each) => isRemoval(draft.meta, each))) {
+function rejectGroup(delta: StateChanges, group: readonly Change[], error: Failure): void {
+  reject(delta, group, group[0]?.isRetry ? { ...error, detail: "maybe-applied" } : error);
+  for (const removal of group.filter((each) => isRemoval(delta.meta, each))) {
     const space = spaceKeyOf(removal.key)?.space;
     // A removal that is still listed as lost holds the later changes, if it has to (A-11).
-    if (isRestriction(removal) && draft.row(removal.key).lost.length > 0) continue;
+    if (isRestriction(removal) && delta.row(removal.key).lost.length > 0) continue;
     // The removal failed, so the member could read the later changes of the space (A-6).
     const message = `This change was not sent, because the earlier removal of ${memberOf(removal.key)} was rejected, and that user could read it. The removal failed with: ${error.message}`;
-    rejectUnsent(draft, (other) => spaceKeyOf(other)?.space === space, { ...error, message });
+    rejectUnsent(delta, (other) => spaceKeyOf(other)?.space === space, { ...error, message });
   }
-  forgetSpares(draft);
+  forgetSpares(delta);
 }
 
 /** Turns updates into deletes: all expendable ones, and those that were sent after their TTL. */
-function dropValues(draft: Draft, sent: readonly Change[], sentAtMs: number): void {
+function dropValues(delta: StateChanges, sent: readonly Change[], sentAtMs: number): void {
   const expired = sent.filter(({ expiresAtMs = Infinity }) => expiresAtMs <= sentAtMs);
-  const expendable = [...draft.unsent()].filter(({ isExpendable }) => isExpendable);
+  const expendable = [...delta.unsent()].filter(({ isExpendable }) => isExpendable);
   for (const change of [...expired, ...expendable])
-    if (change.value) draft.setChange(change, { value: undefined, expiresAtMs: undefined });
+    if (change.value) delta.setChange(change, { value: undefined, expiresAtMs: undefined });
 }
 
 /**
  * Drops a group that a later group with the same keys replaces, which happens while it is in
  * flight. Several groups may do so if they only delete, because they leave no part of it behind.
  */
-function dropIfReplaced(draft: Draft, group: readonly Change[]): boolean {
-  const { meta } = draft;
+function dropIfReplaced(delta: StateChanges, group: readonly Change[]): boolean {
+  const { meta } = delta;
   const heirs = group.flatMap((change) => {
-    const later = draft.row(change.key).changes.filter(({ serial }) => serial > change.serial);
+    const later = delta.row(change.key).changes.filter(({ serial }) => serial > change.serial);
     const heir = later.find(({ context }) => context.covers(localDot(meta, change)));
     return heir && heir.push === undefined && mayDrop(meta, change) ? [heir] : [];
   });
   const isReplaced = heirs.every(
     ({ group: [first, size] }) => first === heirs[0]?.group[0] && size === group.length,
   );
-  if (heirs.length < group.length || !(isReplaced || onlyDelete(draft, heirs))) return false;
+  if (heirs.length < group.length || !(isReplaced || onlyDelete(delta, heirs))) return false;
   const dropped = new Set(group);
-  for (const heir of heirs) replace(draft, heir, dropped);
+  for (const heir of heirs) replace(delta, heir, dropped);
   return true;
 }
 
 /** Whether the groups of these unsent changes have nothing but deletes. */
-function onlyDelete(draft: Draft, changes: readonly Change[]): boolean {
+function onlyDelete(delta: StateChanges, changes: readonly Change[]): boolean {
   const groups = new Set(changes.map(({ group: [first] }) => first));
-  const all = [...draft.unsent()].filter(({ group: [first] }) => groups.has(first));
+  const all = [...delta.unsent()].filter(({ group: [first] }) => groups.has(first));
   return all.every(({ value }) => value === undefined);
 }

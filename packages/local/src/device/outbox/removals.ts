@@ -10,7 +10,7 @@ import {
   spaceKeyOf,
 } from "@vclock/protocol/internal";
 import type { Meta } from "../meta.js";
-import { bySerial, type Change, type Draft, type Edit } from "../state.js";
+import { bySerial, type Change, type StateChanges, type Edit } from "../state.js";
 
 /**
  * Whether an edit removes another member. Leaving a space does not count, because the user's
@@ -56,9 +56,9 @@ export function goesFirst(meta: Meta, change: Change): boolean {
 }
 
 /** The unsent changes of membership, oldest first. */
-export function unsentMembership(draft: Draft): Change[] {
-  return [...draft.membershipKeys()]
-    .flatMap((key) => draft.row(key).changes)
+export function unsentMembership(delta: StateChanges): Change[] {
+  return [...delta.membershipKeys()]
+    .flatMap((key) => delta.row(key).changes)
     .filter(({ push }) => push === undefined)
     .sort(bySerial);
 }

@@ -10,7 +10,7 @@ import {
   bySerial,
   type Change,
   type StoredVersion,
-  Draft,
+  StateChanges,
   type Failure,
   groupsOf,
   type State,
@@ -48,79 +48,79 @@ export interface RestoreEvidence {
  * Handles the changes that the original of this storage may have sent. The cut must include the
  * original's last push.
  */
-export function noticeRestore(draft: Draft, evidence: RestoreEvidence): void {
+export function noticeRestore(delta: StateChanges, evidence: RestoreEvidence): void {
   const { number, inherited, firstOffsetMs, writer } = evidence;
   // The times of this copy's changes may have been corrected since, unlike the original's.
-  const movedMs = Math.max(0, (draft.meta.time?.offsetMs ?? 0) - firstOffsetMs);
+  const movedMs = Math.max(0, (delta.meta.time?.offsetMs ?? 0) - firstOffsetMs);
   const lastMs = number < TIMED_NUMBER_MIN ? Infinity : number / NUMBERS_PER_MS + movedMs;
-  takeWriter(draft, writer);
-  for (const group of Array.from(groupsOf(draft.unsent()))) {
+  takeWriter(delta, writer);
+  for (const group of Array.from(groupsOf(delta.unsent()))) {
     const [first] = group;
     if (first.serial > inherited && !first.wasSent) continue;
     const isIncrement = first.amount !== undefined;
-    if (!isIncrement && group.some((change) => replacesSome(draft, change))) continue;
-    if (!isIncrement && group.every((change) => !change.value || equalTo(draft, change)))
-      for (const change of group) leave(draft, change, equalTo(draft, change)?.dot);
-    else if (first.atMs > lastMs || group.some((each) => isRemoval(draft.meta, each))) continue;
+    if (!isIncrement && group.some((change) => replacesSome(delta, change))) continue;
+    if (!isIncrement && group.every((change) => !change.value || equalTo(delta, change)))
+      for (const change of group) leave(delta, change, equalTo(delta, change)?.dot);
+    else if (first.atMs > lastMs || group.some((each) => isRemoval(delta.meta, each))) continue;
     // The servers recognise an increment by its id, so a retry is safe.
-    else if (isIncrement) draft.setChange(first, { isRetry: true, isCopied: true });
-    else reject(draft, group, MAYBE_APPLIED);
+    else if (isIncrement) delta.setChange(first, { isRetry: true, isCopied: true });
+    else reject(delta, group, MAYBE_APPLIED);
   }
 }
 
 /** Whether the cut still has a version that the change replaces, so that it was not applied. */
-function replacesSome(draft: Draft, change: Change): boolean {
-  const row = draft.row(change.key);
-  const context = withRealDots(draft.meta, row, change);
+function replacesSome(delta: StateChanges, change: Change): boolean {
+  const row = delta.row(change.key);
+  const context = withRealDots(delta.meta, row, change);
   return row.versions.some(({ dot }) => context.covers(dot));
 }
 
-function equalTo(draft: Draft, { key, value }: Change): StoredVersion | undefined {
-  return draft.row(key).versions.find((each) => value && isSameValue(each.value, value));
+function equalTo(delta: StateChanges, { key, value }: Change): StoredVersion | undefined {
+  return delta.row(key).versions.find((each) => value && isSameValue(each.value, value));
 }
 
 /** Marks a state that a tab stores again after an eviction. Other tabs may have newer ones. */
-export function restored(draft: Draft): void {
-  const { adopted, node, serial } = draft.meta;
-  draft.setMeta({ adopted: adopted.with(node, serial) });
-  repair(draft);
+export function restored(delta: StateChanges): void {
+  const { adopted, node, serial } = delta.meta;
+  delta.setMeta({ adopted: adopted.with(node, serial) });
+  repair(delta);
 }
 
 /** Makes the push in flight agree with the rows, which differ if an entry could not be read. */
-export function repair(draft: Draft): void {
-  const flying = new Set(inFlight(draft).map(({ serial }) => serial));
-  if (flying.size === 0 && draft.meta.flight !== undefined) draft.setMeta({ flight: undefined });
-  for (const change of draft.sent())
-    if (change.receipt === undefined && !flying.has(change.serial)) unsend(draft, change);
+export function repair(delta: StateChanges): void {
+  const flying = new Set(inFlight(delta).map(({ serial }) => serial));
+  if (flying.size === 0 && delta.meta.flight !== undefined) delta.setMeta({ flight: undefined });
+  for (const change of delta.sent())
+    if (change.receipt === undefined && !flying.has(change.serial)) unsend(delta, change);
 }
 
 /**
  * Adds the changes that only this tab still has, after another tab recreated an evicted storage.
  */
-export function adopt(draft: Draft, former: State): void {
+export function adopt(delta: StateChanges, former: State): void {
   const { node, serial, followed, owner } = former.meta;
-  const { meta } = draft;
+  const { meta } = delta;
   const known = meta.adopted.get(node);
   if (serial <= known || meta.destroyed.includes(node)) return;
-  draft.setMeta({
+  delta.setMeta({
     serial: Math.max(meta.serial, serial),
     adopted: meta.adopted.with(node, serial),
     followed: union(meta.followed, followed),
     owner: (meta.owner.subject ?? meta.owner.user) ? meta.owner : owner,
   });
-  const old = new Draft(former);
+  const old = new StateChanges(former);
   const isNew = (each: { readonly serial: number }): boolean => each.serial > known;
   const pending = old.list("changes").flatMap((change) => originalsOf(former.meta, change));
   const changes = [...pending, ...old.list("rejected")].filter(isNew).sort(bySerial);
   for (const group of groupsOf(changes)) {
     const [first] = group;
-    const isInCut = group.every((change) => equalTo(draft, change));
+    const isInCut = group.every((change) => equalTo(delta, change));
     if (first.receipt !== undefined || first.isCleanup || isInCut) continue;
     const made = adoptedMoment(former.meta, first);
-    if (first.amount !== undefined) adoptIncrement(draft, { ...first, made }, first.amount);
+    if (first.amount !== undefined) adoptIncrement(delta, { ...first, made }, first.amount);
     else
       edit(
-        draft,
+        delta,
         group.map((change) => {
           const { key, value, expiresAtMs, atMs } = change;
           return {
@@ -141,24 +141,24 @@ export function adopt(draft: Draft, former: State): void {
   }
   for (const key of former.edited) {
     for (const each of former.row(key).lost.filter(isNew)) {
-      draft.setMeta({ serial: draft.meta.serial + 1 });
-      draft.setRow(key, { lost: [...draft.row(key).lost, { ...each, serial: draft.meta.serial }] });
+      delta.setMeta({ serial: delta.meta.serial + 1 });
+      delta.setRow(key, { lost: [...delta.row(key).lost, { ...each, serial: delta.meta.serial }] });
     }
   }
-  adoptJobs(draft, former.meta);
+  adoptJobs(delta, former.meta);
 }
 
 /** The recreated storage may have the same increment, from before later ones were added to it. */
-function adoptIncrement(draft: Draft, change: Change, amount: number): void {
+function adoptIncrement(delta: StateChanges, change: Change, amount: number): void {
   const { key, id, serial, expiresAtMs, atMs, made, push, wasSent } = change;
-  const same = draft.row(key).changes.find((each) => each.id === id);
+  const same = delta.row(key).changes.find((each) => each.id === id);
   const isRetry = Boolean(push ?? wasSent) || undefined;
   const replaces = spansOf(change);
   if (same === undefined)
-    edit(draft, [{ key, amount, id, expiresAtMs, atMs, made, isRetry, replaces }]);
-  else if (same.push === undefined) draft.setChange(same, { amount, replaces, wasSent: true });
+    edit(delta, [{ key, amount, id, expiresAtMs, atMs, made, isRetry, replaces }]);
+  else if (same.push === undefined) delta.setChange(same, { amount, replaces, wasSent: true });
   else if (same.amount !== amount)
-    edit(draft, [
+    edit(delta, [
       { key, amount: amount - (same.amount ?? 0), id: `${id}.${serial}`, atMs, made, replaces },
     ]);
 }

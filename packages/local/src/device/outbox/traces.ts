@@ -7,7 +7,7 @@
  */
 import { CausalContext } from "@vclock/clock";
 import type { Discarded, Meta, Span } from "../meta.js";
-import type { Change, Draft, Failure, State } from "../state.js";
+import type { Change, StateChanges, Failure, State } from "../state.js";
 
 /**
  * Beyond these limits, the oldest traces are joined, and then name more changes than they should.
@@ -46,16 +46,16 @@ export function joinSpans(spans: readonly Span[], kept: readonly Traced[]): Span
   return joined;
 }
 
-export function noteDiscarded(draft: Draft, change: Change, error?: Failure): void {
-  const number = countDiscarded(draft.meta) + 1;
+export function noteDiscarded(delta: StateChanges, change: Change, error?: Failure): void {
+  const number = countDiscarded(delta.meta) + 1;
   const trace: Discarded = { number, key: change.key, spans: spansOf(change), error };
-  const discarded = [...(draft.meta.discarded ?? []), trace];
+  const discarded = [...(delta.meta.discarded ?? []), trace];
   const [first, second] = discarded;
   if (first && second && discarded.length > DISCARDED_MAX) {
     const spans = joinSpans([...first.spans, ...second.spans], []);
     discarded.splice(0, 2, { number: second.number, spans });
   }
-  draft.setMeta({ discarded });
+  delta.setMeta({ discarded });
 }
 
 export function countDiscarded({ discarded }: Meta): number {

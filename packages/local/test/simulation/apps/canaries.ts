@@ -5,7 +5,7 @@ import { type ReadResult, remove } from "@vclock/sdk";
 import { RowsOfRecords } from "../../../src/device/cut/removed.js";
 import { edit } from "../../../src/device/outbox/edit.js";
 import { isRescue, NO_EFFECT } from "../../../src/device/outbox/write-back.js";
-import { type Change, Draft, type Lost, type Row } from "../../../src/device/state.js";
+import { type Change, StateChanges, type Lost, type Row } from "../../../src/device/state.js";
 import { isSameValue } from "../../../src/device/view.js";
 import { DeviceFoundation } from "../../../src/foundation/device-foundation.js";
 import type { Housekeeping, Transaction, Write } from "../../../src/foundation/index.js";
@@ -49,7 +49,7 @@ function writing(
 /** Gives each change that a step stores other fields. */
 function storing(fields: (change: Change, row: Row) => Partial<Change> | false): Canary {
   return patch(
-    Draft,
+    StateChanges,
     "setRow",
     (setRow) =>
       function (key, row: Partial<Row>) {
@@ -64,7 +64,7 @@ function storing(fields: (change: Change, row: Row) => Partial<Change> | false):
 
 function forgetting(isForgotten: (lost: Lost, user: string | undefined) => boolean): Canary {
   return patch(
-    Draft,
+    StateChanges,
     "setRow",
     (setRow) =>
       function (key, row: Partial<Row>) {
@@ -119,10 +119,10 @@ const keepsNothing = patch(
 );
 
 const resendsDeletes = patch(
-  Draft,
+  StateChanges,
   "setRow",
   (setRow) =>
-    function (this: Draft, key, row: Partial<Row>) {
+    function (this: StateChanges, key, row: Partial<Row>) {
       const deletion = this.row(key).versions.find(({ expiresAtMs }) => expiresAtMs);
       setRow.call(this, key, row);
       if (!deletion || !row.versions || this.meta.resets === this.base.meta.resets) return;
@@ -201,7 +201,7 @@ const hidesInvalid = patch(
 );
 
 const forgetsUploads = patch(
-  Draft,
+  StateChanges,
   "setMeta",
   (setMeta) =>
     function (fields) {

@@ -2,7 +2,7 @@
 import { RequestQueue } from "../../../src/device/channel/request-queue.js";
 import { SendWindow } from "../../../src/device/machine/send-window.js";
 import { Transmitter } from "../../../src/device/machine/transmitter.js";
-import { Draft } from "../../../src/device/state.js";
+import { StateChanges } from "../../../src/device/state.js";
 import { RemoteFile } from "../../../src/files/remote.js";
 import { Sender } from "../../../src/files/sender.js";
 import { patch } from "../canaries.js";
@@ -67,7 +67,7 @@ export const FILE_CANARIES: readonly (readonly [string, string, number, SpaceCan
     "an upload ignores a rejected removal",
     "removed",
     1,
-    given(Draft, "setMeta", (fields) =>
+    given(StateChanges, "setMeta", (fields) =>
       fields.files
         ? { ...fields, files: fields.files.map((job: object) => ({ ...job, after: [] })) }
         : fields,

@@ -1,13 +1,13 @@
 /** Each breaks one rule of the outbox at the quota. The simulation must find them all. */
 import { CausalContext } from "@vclock/clock";
 import { NetEffect } from "../../../src/device/outbox/net-effect.js";
-import { type Change, Draft } from "../../../src/device/state.js";
+import { type Change, StateChanges } from "../../../src/device/state.js";
 import { type Canary, patch } from "../canaries.js";
 
 /** Gives each change that a step stores other fields. */
 function storing(fields: (change: Change) => Partial<Change>): Canary {
   return patch(
-    Draft,
+    StateChanges,
     "setRow",
     (setRow) =>
       function (key, row) {
@@ -51,7 +51,7 @@ export const QUOTA_CANARIES: readonly (readonly [string, string, Canary])[] = [
     "a discarded change leaves no trace",
     "outcome",
     patch(
-      Draft,
+      StateChanges,
       "setMeta",
       (setMeta) =>
         function (fields) {

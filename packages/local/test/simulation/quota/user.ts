@@ -5,7 +5,7 @@ import { BadRequestError } from "@vclock/sdk";
 import { localDot, timeOf } from "../../../src/device/meta.js";
 import { edit } from "../../../src/device/outbox/edit.js";
 import { Tracker } from "../../../src/device/outbox/tracking.js";
-import type { StoredVersion, Draft, State } from "../../../src/device/state.js";
+import type { StoredVersion, StateChanges, State } from "../../../src/device/state.js";
 import { versionsOf } from "../../../src/device/view.js";
 import { memoryStorage } from "../../../src/storage/storage.js";
 import { Engine } from "../../../src/sync/engine.js";
@@ -76,7 +76,7 @@ export class User {
       const value = bytes === undefined ? undefined : valueOf(id, bytes);
       group.push({ id, key, value, isExpendable, group, covers: new Set() });
     }
-    const { meta, contexts } = await this.#edit((draft, atMs) => {
+    const { meta, contexts } = await this.#edit((delta, atMs) => {
       const edits = group.map(({ key, value, isExpendable }, at) => ({
         key,
         value,
@@ -84,7 +84,7 @@ export class User {
         atMs,
         context: wishes[at]?.context,
       }));
-      return { contexts: edit(draft, edits), meta: draft.meta };
+      return { contexts: edit(delta, edits), meta: delta.meta };
     });
     const ids = group.map((write, at) => {
       const context = (contexts[at] as CausalContext).merge(
@@ -102,7 +102,7 @@ export class User {
 
   async increment(): Promise<void> {
     const id = `opening.${++this.#increments}`;
-    await this.#edit((draft, atMs) => edit(draft, [{ key: COUNTER, amount: 1, id, atMs }]));
+    await this.#edit((delta, atMs) => edit(delta, [{ key: COUNTER, amount: 1, id, atMs }]));
   }
 
   /** Starts to discard a pending or rejected change. */
@@ -141,10 +141,10 @@ export class User {
     }
   }
 
-  async #edit<R>(step: (draft: Draft, atMs: number) => R): Promise<R> {
+  async #edit<R>(step: (delta: StateChanges, atMs: number) => R): Promise<R> {
     const { random, nowMs } = this.world;
     const tab = random.chance(0.8) ? this.leader : random.pick(this.tabs);
-    return tab.edit((draft) => step(draft, timeOf(draft.meta, EPOCH_MS + nowMs)), "edit");
+    return tab.edit((delta) => step(delta, timeOf(delta.meta, EPOCH_MS + nowMs)), "edit");
   }
 
   #newTab(servers: number): Engine {

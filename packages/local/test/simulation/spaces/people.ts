@@ -156,10 +156,10 @@ export class Person {
   }
 
   #change(choose: () => false | [key: string, text?: string]): Promise<void> {
-    return this.engine.run((draft) => {
+    return this.engine.run((delta) => {
       const [key, text] = choose() || [];
-      const atMs = timeOf(draft.meta, 1_700_000_000_000 + this.#world.nowMs);
-      if (key) edit(draft, [{ key, value: text === undefined ? text : textOf(text), atMs }]);
+      const atMs = timeOf(delta.meta, 1_700_000_000_000 + this.#world.nowMs);
+      if (key) edit(delta, [{ key, value: text === undefined ? text : textOf(text), atMs }]);
     }, "edit");
   }
 }

@@ -1,13 +1,13 @@
 /** Each breaks one rule of A-11, by changing what a device keeps of the lost membership. */
 import { memberOf, STEPPED_DOWN } from "@vclock/protocol/internal";
 import { edit } from "../../../../src/device/outbox/edit.js";
-import { Draft, type Lost } from "../../../../src/device/state.js";
+import { StateChanges, type Lost } from "../../../../src/device/state.js";
 import { ANN, BOB } from "../edge.js";
 import type { SpaceCanary } from "../run.js";
 import { DORA, JON, RITA, WENDY } from "./team.js";
 
 interface Noted {
-  readonly draft: Draft;
+  readonly delta: StateChanges;
   readonly key: string;
   /** The user of the device, and the member whose role it has lost. */
   readonly user: string | undefined;
@@ -18,18 +18,18 @@ interface Noted {
 function changing(change: (lost: Lost, noted: Noted) => Lost | undefined): SpaceCanary {
   const patch = () => {
     const original = Object.getOwnPropertyDescriptor(
-      Draft.prototype,
+      StateChanges.prototype,
       "setRow",
     ) as PropertyDescriptor;
-    Draft.prototype.setRow = function (key, fields) {
-      const noted = { draft: this, key, user: this.meta.owner.user, member: memberOf(key) };
+    StateChanges.prototype.setRow = function (key, fields) {
+      const noted = { delta: this, key, user: this.meta.owner.user, member: memberOf(key) };
       const known = new Set(this.row(key).lost.map(({ serial }) => serial));
       const lost = fields.lost?.flatMap((each) =>
         known.has(each.serial) ? each : (change(each, noted) ?? []),
       );
       original.value.call(this, key, lost ? { ...fields, lost } : fields);
     };
-    return () => void Object.defineProperty(Draft.prototype, "setRow", original);
+    return () => void Object.defineProperty(StateChanges.prototype, "setRow", original);
   };
   return { patch };
 }
@@ -39,9 +39,9 @@ const forgetting = (isMeant: (noted: Noted, lost: Lost) => boolean): SpaceCanary
 
 /** A user's device sends a member's lost role like an edit. */
 const sending = (sender: string, whose: string): SpaceCanary =>
-  changing((lost, { draft, key, user, member }) => {
+  changing((lost, { delta, key, user, member }) => {
     if (user !== sender || member !== whose) return lost;
-    edit(draft, [{ key, value: lost.version.value, atMs: 0 }]);
+    edit(delta, [{ key, value: lost.version.value, atMs: 0 }]);
     return undefined;
   });
 

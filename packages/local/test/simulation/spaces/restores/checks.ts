@@ -3,7 +3,7 @@ import { resend } from "../../../../src/device/cut/lost.js";
 import { countUnsaved } from "../../../../src/device/lifecycle.js";
 import { lostRolesOf, type LostRole } from "../../../../src/device/membership/review.js";
 import { discard } from "../../../../src/device/outbox/discard.js";
-import { Draft } from "../../../../src/device/state.js";
+import { StateChanges } from "../../../../src/device/state.js";
 import { fail } from "../../history.js";
 import { BOB, BOBS_KEY, SPACE } from "../edge.js";
 import { OTHER_SPACE } from "../people.js";
@@ -64,14 +64,14 @@ export async function checkEnd(team: Team): Promise<void> {
   const members = team.all.filter(({ isGone }) => !isGone);
   // What has met the quota is lost again, until the app sends it once more.
   for (const { engine } of members)
-    await engine.run((draft) => resend(draft, engine.platform.now().wallMs), "edit");
+    await engine.run((delta) => resend(delta, engine.platform.now().wallMs), "edit");
   const isDrained = ({ engine }: Member): boolean => engine.state.pendingCount === 0;
   if (!(await world.run(HEALED_MS, () => members.every(isDrained))))
     fail("progress", `the outbox of ${members.find((each) => !isDrained(each))?.user} is stuck`);
   for (const member of members) {
     checkNotRejected(member);
     for (const key of member.written) if ((await versionsAt(key)).length === 0) fail("lost", key);
-    if (countUnsaved(new Draft(member.engine.state)) > 0)
+    if (countUnsaved(new StateChanges(member.engine.state)) > 0)
       fail("progress", `${member.user} cannot sign out`);
   }
 }
@@ -83,7 +83,7 @@ async function endWait({ world, others }: Team, admin: Member): Promise<void> {
   if (how !== "the app") return admin.set(BOBS_KEY, how);
   for (const member of others)
     for (const { id } of lostRoles(member).filter(({ user }) => user === BOB))
-      await member.engine.run((draft) => discard(draft, id), "free");
+      await member.engine.run((delta) => discard(delta, id), "free");
 }
 
 /** The edge fails the run if he gets a secret. */
@@ -93,10 +93,10 @@ async function letBobRead(team: Team): Promise<void> {
 }
 
 export function checkNotRejected({ engine, user }: Member): void {
-  const [first] = new Draft(engine.state).list("rejected");
+  const [first] = new StateChanges(engine.state).list("rejected");
   if (first !== undefined) fail("rejected", `${first.key} of ${user}: ${first.error.message}`);
 }
 
 function lostRoles({ engine }: Member): LostRole[] {
-  return lostRolesOf(new Draft(engine.state), SPACE);
+  return lostRolesOf(new StateChanges(engine.state), SPACE);
 }

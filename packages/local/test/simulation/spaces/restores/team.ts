@@ -54,7 +54,7 @@ export class Member extends Person {
     const { engine } = this;
     const more = { followed: [OTHER_SPACE], mayEvict: false };
     await engine.open();
-    await engine.run((draft) => lease(draft, engine.own, this.#wallMs, more), "sync");
+    await engine.run((delta) => lease(delta, engine.own, this.#wallMs, more), "sync");
   }
 
   look(): void {
@@ -68,8 +68,8 @@ export class Member extends Person {
   /** Deletes the key if no text is given. */
   set(key: string, text: string | undefined): Promise<void> {
     const value = text === undefined ? undefined : textOf(text);
-    return this.engine.run((draft) => {
-      edit(draft, [{ key, value, atMs: timeOf(draft.meta, this.#wallMs) }]);
+    return this.engine.run((delta) => {
+      edit(delta, [{ key, value, atMs: timeOf(delta.meta, this.#wallMs) }]);
     }, "edit");
   }
 
@@ -88,7 +88,7 @@ export class Member extends Person {
   async dropSpace(): Promise<void> {
     this.isGone = true;
     this.engine.own = [];
-    await this.engine.run((draft) => unfollow(draft, SPACE), "free");
+    await this.engine.run((delta) => unfollow(delta, SPACE), "free");
   }
 }
 
