@@ -4,7 +4,7 @@
  * @packageDocumentation
  */
 import type { CollectionConfig, PendingMutation, SyncConfig } from "@tanstack/db";
-import type { Fields } from "@vclock/protocol/internal";
+import { copyOf, type Fields, isPlainObject } from "@vclock/protocol/internal";
 import { InvalidOptionError } from "@vclock/sdk";
 import { checkOptions } from "./check-options.js";
 import type { LocalCollection, StoredRecord } from "./records/api.js";
@@ -14,7 +14,6 @@ import { update } from "./records/write/update.js";
 import type { Records } from "./records/collection.js";
 import type { AnyRecord } from "./records/model/decode.js";
 import type { LiveQuery } from "./records/live.js";
-import { copyOf, isObject } from "./records/model/values.js";
 
 /** The `utils` of the TanStack collection. */
 export type RecordUtils<T> = {
@@ -218,7 +217,7 @@ function noticeDates(rows: SyncParams["collection"]): void {
 
 function assignDates(draft: Fields, before: object): void {
   for (const [name, old] of Object.entries(before)) {
-    if (!(old instanceof Date || Array.isArray(old) || isObject(old))) continue;
+    if (!(old instanceof Date || Array.isArray(old) || isPlainObject(old))) continue;
     const value = draft[name];
     if (typeof value !== "object" || value === null) continue;
     if (!(value instanceof Date)) assignDates(value as Fields, old);

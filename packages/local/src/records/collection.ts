@@ -21,7 +21,7 @@ import { type AnyRecord, decode, fieldVersion } from "./model/decode.js";
 import { openDraft } from "./draft/draft.js";
 import { takeOverNotes } from "./draft/handover.js";
 import { FieldsView } from "./model/fields.js";
-import { Form, tick } from "./model/form.js";
+import { EditBase, tick } from "./model/edit-base.js";
 import { type Listener, LiveQuery } from "./live.js";
 import { mergedVersions } from "./model/parts.js";
 import { checkQuery, ordered, type Query, readPage, select, unordered } from "./query.js";
@@ -190,12 +190,12 @@ export class Records {
   }
 
   versionOf(record: AnyRecord, field: string): FieldVersion<unknown> | undefined {
-    const form = Form.of(record);
-    if (form === undefined) {
+    const base = EditBase.of(record);
+    if (base === undefined) {
       const hint = "A copy of a record, as from { ...record } or JSON, has only its values.";
       throw new InvalidOptionError("versionOf needs a record that a collection returned", { hint });
     }
-    const { id, named } = form.opened;
+    const { id, named } = base.opened;
     const [latest] = mergedVersions(new FieldsView(this.table, id, named).stored(field));
     return latest?.dot && fieldVersion(latest, record[field]);
   }

@@ -6,7 +6,7 @@ import { headKey, recordIdOf } from "@vclock/protocol/internal";
 import { InvalidOptionError } from "@vclock/sdk";
 import { firstWhere, pacer } from "../foundation/index.js";
 import type { AnyRecord } from "./model/decode.js";
-import { Form, tick } from "./model/form.js";
+import { EditBase, tick } from "./model/edit-base.js";
 import { type Query, readPage, select } from "./query.js";
 import { compareIds, readRecord, type Stored } from "./model/stored.js";
 import type { Table } from "./model/table.js";
@@ -150,9 +150,9 @@ export class LiveQuery {
       this.#query,
       stored,
       readAt,
-      before && Form.of(before),
+      before && EditBase.of(before),
     );
-    if (record !== undefined) (Form.of(record) as Form).isShared = true;
+    if (record !== undefined) (EditBase.of(record) as EditBase).isShared = true;
     const matching = record === undefined ? [] : [record];
     if (before === undefined && matching.length === 0) return;
     records.splice(at, before ? 1 : 0, ...matching);

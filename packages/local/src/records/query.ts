@@ -1,15 +1,14 @@
 /** Which records a query selects, and in which order. */
-import { type Fields, isPlainObject } from "@vclock/protocol/internal";
+import { type Fields, isPlainObject, own } from "@vclock/protocol/internal";
 import { InvalidOptionError } from "@vclock/sdk";
 import { checkCount } from "@vclock/sdk/internal";
 import { checkOptions } from "../check-options.js";
 import type { RecordQuery } from "./api.js";
 import { type AnyRecord, decode } from "./model/decode.js";
-import type { Form } from "./model/form.js";
+import type { EditBase } from "./model/edit-base.js";
 import { rescueAfterRead } from "./write/rescue.js";
 import { checkId, compareIds, readRecordsWith, type Stored } from "./model/stored.js";
 import { type Table, warn, warnOfPath } from "./model/table.js";
-import { own } from "./model/values.js";
 
 export interface Query extends RecordQuery<Fields> {
   readonly includeInvalid?: boolean | undefined;
@@ -68,7 +67,7 @@ export async function select(
   { where, deleted, includeInvalid, neverWrites }: Query,
   stored: Stored,
   readAt: number,
-  earlier?: Form,
+  earlier?: EditBase,
 ): Promise<AnyRecord | undefined> {
   if (!neverWrites) rescueAfterRead(table, stored);
   const decoded = await decode(table, stored, { readAt, earlier, deleted });

@@ -7,6 +7,7 @@
  *
  * @see SPEC.md C-3, C-5
  */
+import { isSameData } from "./field-values.js";
 import {
   type AssembledRecord,
   contentOfRecord,
@@ -49,13 +50,11 @@ interface KeptValue extends DatedValue {
   readonly wasShown: boolean;
 }
 
-type IsSame<V = unknown> = (a: V, b: V) => boolean;
-
 /** Marks the conflict between an edit and a delete that keeps nothing. */
 export const DELETED_FOREVER: Fields = { $deleted: {}, $format: FORMAT, $isForever: true };
 
 /** The value of the head after a delete that can be undone. */
-export function deletedHead(record: AssembledRecord, isSame: IsSame): Fields {
+export function deletedHead(record: AssembledRecord): Fields {
   const head = record.key;
   const content = contentOfRecord(record);
   const pending = [...record.reads.values()].flatMap(({ key, versions }) =>
@@ -67,12 +66,12 @@ export function deletedHead(record: AssembledRecord, isSame: IsSame): Fields {
     return {
       atMs,
       ...(field !== undefined && { field }),
-      ...(!isSame(value, shownIn(content, field)) && { value }),
+      ...(!isSameData(value, shownIn(content, field)) && { value }),
       ...(isPending && { isPending }),
     };
   };
   const kept = record.heads.length > 0 ? [] : keptValues(record, false);
-  const values = [...distinct([...liveValues(record), ...kept], isSame).values()].flat();
+  const values = [...distinct([...liveValues(record), ...kept], isSameData).values()].flat();
   const $values = values.filter(({ key, value }) => key !== head || value !== true).map(entryOf);
   return { $deleted: content, $format: FORMAT, $values };
 }
@@ -112,11 +111,11 @@ export function keptValues(
  */
 export function inRounds<V>(
   values: readonly DatedValue<V>[],
-  isSame: IsSame<V>,
+  isEqual: (a: V, b: V) => boolean = isSameData,
 ): DatedValue<V>[][] {
   const rounds: DatedValue<V>[][] = [];
   const latestFirst = [...values].sort((a, b) => b.atMs - a.atMs);
-  for (const siblings of distinct(latestFirst, isSame).values()) {
+  for (const siblings of distinct(latestFirst, isEqual).values()) {
     let laterMs = Infinity;
     for (const [round, each] of siblings.entries()) {
       laterMs = Math.max(0, Math.min(each.atMs, laterMs) - MARGIN_MS);
@@ -175,12 +174,12 @@ function byKey(values: readonly DatedValue[]): Map<string, DatedValue[]> {
 /** Groups values by their keys, and keeps the first of equal ones. */
 function distinct<V>(
   values: readonly DatedValue<V>[],
-  isSame: IsSame<V>,
+  isEqual: (a: V, b: V) => boolean,
 ): Map<string, DatedValue<V>[]> {
   const groups = new Map<string, DatedValue<V>[]>();
   for (const each of values) {
     const siblings = groups.get(each.key) ?? [];
-    if (!siblings.some(({ value }) => isSame(value, each.value))) siblings.push(each);
+    if (!siblings.some(({ value }) => isEqual(value, each.value))) siblings.push(each);
     groups.set(each.key, siblings);
   }
   return groups;

@@ -43,6 +43,9 @@ export interface RecordKey {
 /** Live versions, the latest first. */
 type Versions = readonly RecordVersion[];
 
+/** The versions of a record, by the names of its fields and parts in the keys. */
+export type VersionsByField = ReadonlyMap<string, Versions>;
+
 /** All keys of one record, from one moment. */
 export interface AssembledRecord<Read extends RecordKey = RecordKey> {
   readonly id: string;
@@ -60,7 +63,7 @@ export interface AssembledRecord<Read extends RecordKey = RecordKey> {
   readonly deletes: Versions;
   /** Whether the head holds all fields; `undefined` if the keys do not show the layout. */
   readonly isOneKey: boolean | undefined;
-  readonly versions: ReadonlyMap<string, Versions>;
+  readonly versions: VersionsByField;
 }
 
 export function isRecordId(id: unknown): boolean {

@@ -6,7 +6,7 @@
  */
 import type { VclockError } from "@vclock/sdk";
 import type { Table } from "../model/table.js";
-import type { Wish } from "../write/edits.js";
+import type { FieldUpdate } from "../write/edits.js";
 import { leaveOnUnload, type Unsaved } from "./handover.js";
 import { storeValid } from "./store-valid.js";
 
@@ -15,9 +15,9 @@ export interface Autosaved {
   /** Stores all edits or none, as the app would. */
   readonly save: () => Promise<void>;
   /** The edits that are not stored, once the saves in flight have ended. */
-  readonly edits: () => Promise<readonly Wish[]>;
+  readonly edits: () => Promise<readonly FieldUpdate[]>;
   /** Stores those of the edits that the user has not changed again. */
-  readonly store: (edits: readonly Wish[]) => Promise<void>;
+  readonly store: (edits: readonly FieldUpdate[]) => Promise<void>;
   readonly report: (errors: ReadonlyMap<string, VclockError>) => void;
   readonly unsaved: () => Unsaved | undefined;
 }

@@ -4,16 +4,16 @@
  *
  * @see SPEC.md C-9
  */
-import { type Fields, headKey } from "@vclock/protocol/internal";
+import { copyOf, type Fields, headKey, own, patched } from "@vclock/protocol/internal";
 import { InvalidOptionError, type VclockError } from "@vclock/sdk";
 import { checkOptions } from "../../check-options.js";
 import { FailureError, failureOf } from "../../foundation/index.js";
 import type { Draft, DraftOptions } from "../api.js";
 import { apply } from "../write/apply.js";
 import type { AnyRecord } from "../model/decode.js";
-import type { Wish } from "../write/edits.js";
+import type { FieldUpdate } from "../write/edits.js";
 import { contentOf, FieldsView, isField } from "../model/fields.js";
-import { type Attempt, Form, tick } from "../model/form.js";
+import { type Attempt, EditBase, tick } from "../model/edit-base.js";
 import { select } from "../query.js";
 import { earlierChanges, fieldsOf } from "../model/schema.js";
 import { checkId, readRecord } from "../model/stored.js";
@@ -21,7 +21,7 @@ import { type Table, warn } from "../model/table.js";
 import { isDeletedSince } from "../write/recent.js";
 import { noRecord } from "../write/target.js";
 import { checkSameId, save } from "../write/update.js";
-import { copyOf, isSame, own, patched, withPropertiesOf } from "../model/values.js";
+import { isSame, withPropertiesOf } from "../model/values.js";
 import { Autosave } from "./autosave.js";
 import type { Unsaved } from "./handover.js";
 
@@ -53,7 +53,7 @@ export function checkDraftOptions(options: DraftOptions): DraftOptions {
 async function read(
   table: Table,
   id: string,
-  earlier: Form | undefined,
+  earlier: EditBase | undefined,
 ): Promise<AnyRecord | undefined> {
   const readAt = tick();
   const stored = await readRecord(table.store, table.prefix, id);
@@ -66,15 +66,15 @@ class RecordDraft implements Draft<Fields> {
   readonly #table: Table;
   readonly #listeners = new Set<() => void>();
   /** The edits that `#latest` does not show yet. */
-  readonly #edits = new Map<string, Wish>();
+  readonly #edits = new Map<string, FieldUpdate>();
   /** The edits that a save is storing, and the last one of each field that it has taken. */
-  readonly #saving = new Map<Wish, Promise<void>>();
-  readonly #saved = new Map<string, Wish>();
+  readonly #saving = new Map<FieldUpdate, Promise<void>>();
+  readonly #saved = new Map<string, FieldUpdate>();
   /** The saved values that the schema has changed. */
   readonly #typed = new Map<string, { readonly value: unknown; readonly stored: unknown }>();
   /** By field. An error stays while the user types on, until the field is saved or reset. */
   readonly #errors = new Map<string, VclockError>();
-  readonly #rejected = new WeakSet<Wish>();
+  readonly #rejected = new WeakSet<FieldUpdate>();
   readonly #autosave: Autosave | undefined;
   /** The value of each field when the app last set it, or when the draft was opened. */
   #passed: Fields;
@@ -83,8 +83,8 @@ class RecordDraft implements Draft<Fields> {
   /** Whether the stored record is not `#latest`, for one of these reasons. */
   #isOutdated = false;
   /** The form of the record whose values the app has last looked at. */
-  #seen: Form;
-  readonly #opened: Form;
+  #seen: EditBase;
+  readonly #opened: EditBase;
   #values: Fields | undefined;
   #shownErrors: Draft<Fields>["errors"] = {};
   #refreshing: Promise<void> = Promise.resolve();
@@ -94,15 +94,15 @@ class RecordDraft implements Draft<Fields> {
     this.id = record.id;
     this.#table = table;
     this.#latest = record;
-    this.#opened = this.#form;
-    this.#seen = this.#form;
-    this.#passed = this.#form.opened.shown;
+    this.#opened = this.#base;
+    this.#seen = this.#base;
+    this.#passed = this.#base.opened.shown;
     this.#autosave = autosave ? this.#startAutosave() : undefined;
     this.#follow();
   }
 
   get values(): Fields {
-    this.#seen = this.#form;
+    this.#seen = this.#base;
     if (this.#values !== undefined) return this.#values;
     const shown = Object.entries(this.#latest).filter(([name]) => isField(name));
     for (const field of this.#typed.keys()) shown.push([field, copyOf(this.#shown(field))]);
@@ -111,7 +111,7 @@ class RecordDraft implements Draft<Fields> {
   }
 
   get record(): AnyRecord | undefined {
-    this.#seen = this.#form;
+    this.#seen = this.#base;
     return this.#isOutdated || "$invalid" in this.#latest ? undefined : this.#latest;
   }
 
@@ -134,18 +134,18 @@ class RecordDraft implements Draft<Fields> {
     // A form library passes all its fields, and may not follow the changes of other users.
     const isWholeForm = changed.length < entries.length;
     for (const [field, value] of changed) {
-      const earlier = this.#edits.get(field)?.form;
+      const earlier = this.#edits.get(field)?.base;
       const setsBack = !earlier && entries.length > 1 && isSame(value, own(this.#passed, field));
       if (setsBack)
         warn(this.#table, `a draft got the old value of ${field} again. ${ONLY_CHANGED}`);
       if (!(setsBack && isWholeForm))
-        this.#edits.set(field, { field, value, form: earlier ?? this.#seen });
+        this.#edits.set(field, { field, value, base: earlier ?? this.#seen });
       // Such a value conflicts with the newer one, and a removal loses to it.
       else if (value !== undefined)
         this.#edits.set(field, {
           field,
           value,
-          form: this.#saved.get(field)?.form ?? this.#opened,
+          base: this.#saved.get(field)?.base ?? this.#opened,
         });
     }
     this.#passed = patched(this.#passed, fields);
@@ -162,7 +162,7 @@ class RecordDraft implements Draft<Fields> {
     for (const [field, edit] of this.#edits) if (!this.#saving.has(edit)) this.#edits.delete(field);
     const saving = Array.from(this.#edits.values(), ({ field, value }) => [field, value]);
     this.#typed.clear();
-    this.#passed = patched(this.#form.opened.shown, Object.fromEntries(saving) as Fields);
+    this.#passed = patched(this.#base.opened.shown, Object.fromEntries(saving) as Fields);
     if (this.#edits.size < count) this.#changed();
   };
 
@@ -178,13 +178,13 @@ class RecordDraft implements Draft<Fields> {
     this.#unwatch = undefined;
   };
 
-  get #form(): Form {
-    return Form.of(this.#latest) as Form;
+  get #base(): EditBase {
+    return EditBase.of(this.#latest) as EditBase;
   }
 
   /** A stored value is shown as it was typed, or a schema that trims would eat each space. */
   #shown(field: string): unknown {
-    const stored = own(this.#form.opened.shown, field);
+    const stored = own(this.#base.opened.shown, field);
     const typed = this.#typed.get(field);
     return typed !== undefined && isSame(typed.stored, stored) ? typed.value : stored;
   }
@@ -198,12 +198,12 @@ class RecordDraft implements Draft<Fields> {
   }
 
   /** With a rejected edit in its atomic update, every later keystroke would be rejected too. */
-  get #autosaved(): Wish[] {
+  get #autosaved(): FieldUpdate[] {
     return [...this.#edits.values()].filter((edit) => !this.#rejected.has(edit));
   }
 
   #startAutosave(): Autosave {
-    const current = (edits: readonly Wish[]): Wish[] =>
+    const current = (edits: readonly FieldUpdate[]): FieldUpdate[] =>
       edits.filter((edit) => this.#edits.get(edit.field) === edit);
     return new Autosave(this.#table, {
       save: () => this.#saveAll(this.#autosaved),
@@ -219,27 +219,27 @@ class RecordDraft implements Draft<Fields> {
 
   #unsaved(): Unsaved | undefined {
     const edits = this.#autosaved;
-    if (edits[0] === undefined || isDeletedSince(this.#table, edits[0].form)) return undefined;
-    const seen = edits.map(({ field, form }) => [field, form.valueOf(field)]);
+    if (edits[0] === undefined || isDeletedSince(this.#table, edits[0].base)) return undefined;
+    const seen = edits.map(({ field, base }) => [field, base.valueOf(field)]);
     const inFlight = (field: string): { value: unknown }[] =>
       [...this.#saving.keys()].flatMap((each) =>
         each.field === field ? { value: each.value } : [],
       );
     return {
       id: this.id,
-      seen: patched(this.#form.opened.shown, Object.fromEntries(seen) as Fields),
+      seen: patched(this.#base.opened.shown, Object.fromEntries(seen) as Fields),
       edits: edits.map(({ field, value }) => ({ field, value, inFlight: inFlight(field) })),
     };
   }
 
   /** Also waits for the saves that have taken some of the edits. */
-  async #saveAll(edits: readonly Wish[]): Promise<void> {
+  async #saveAll(edits: readonly FieldUpdate[]): Promise<void> {
     const earlier = edits.flatMap((edit) => this.#saving.get(edit) ?? []);
     await Promise.all([...earlier, this.#save(edits)]);
   }
 
   /** Stores those of the edits that no other save has taken. */
-  async #save(edits: readonly Wish[]): Promise<void> {
+  async #save(edits: readonly FieldUpdate[]): Promise<void> {
     const [first, ...others] = edits.filter((edit) => !this.#saving.has(edit));
     if (first === undefined) return;
     const storing = this.#store([first, ...others]);
@@ -247,7 +247,7 @@ class RecordDraft implements Draft<Fields> {
     await storing;
   }
 
-  async #store(edits: readonly [Wish, ...Wish[]]): Promise<void> {
+  async #store(edits: readonly [FieldUpdate, ...FieldUpdate[]]): Promise<void> {
     let isRejected = false;
     const started = (attempt: Attempt): void => {
       for (const edit of edits) this.#saved.set(edit.field, edit);
@@ -257,7 +257,7 @@ class RecordDraft implements Draft<Fields> {
       });
     };
     try {
-      await apply([save(this.#table, edits, this.#form, started)]);
+      await apply([save(this.#table, edits, this.#base, started)]);
       // Until then, `values` would go back to the record before the save.
       await this.#refresh();
       for (const edit of isRejected || this.#isOutdated ? [] : edits) this.#didSave(edit);
@@ -267,9 +267,9 @@ class RecordDraft implements Draft<Fields> {
     this.#changed();
   }
 
-  #didSave(edit: Wish): void {
+  #didSave(edit: FieldUpdate): void {
     const { field, value } = edit;
-    const stored = own(this.#form.opened.shown, field);
+    const stored = own(this.#base.opened.shown, field);
     if (this.#edits.get(field) === edit) this.#edits.delete(field);
     this.#errors.delete(field);
     const typed = withPropertiesOf(stored, value);
@@ -283,12 +283,12 @@ class RecordDraft implements Draft<Fields> {
 
   /** The stored value before the schema. */
   #raw(field: string): unknown {
-    const view = new FieldsView(this.#table, this.id, this.#form.opened.named);
+    const view = new FieldsView(this.#table, this.id, this.#base.opened.named);
     return own(contentOf(view.versions()), field);
   }
 
   /** The user gets rejected values back, unless they have changed these fields again. */
-  #takeBack(edits: readonly Wish[], error: VclockError): void {
+  #takeBack(edits: readonly FieldUpdate[], error: VclockError): void {
     for (const edit of edits) {
       const isLast = this.#saved.get(edit.field) === edit && !this.#edits.has(edit.field);
       if (!isLast) continue;
@@ -302,7 +302,7 @@ class RecordDraft implements Draft<Fields> {
   /** Never rejects. If a client cannot read, the draft keeps its values. */
   #refresh(): Promise<void> {
     const refresh = async (): Promise<void> => {
-      const found = await read(this.#table, this.id, this.#form);
+      const found = await read(this.#table, this.id, this.#base);
       const hasTurnedInvalid = found && "$invalid" in found && !("$invalid" in this.#latest);
       const record = hasTurnedInvalid ? undefined : found;
       const isNew = record && !isSame(versionsOf(record), versionsOf(this.#latest));
@@ -327,6 +327,6 @@ class RecordDraft implements Draft<Fields> {
 
 /** All that a record was made from. */
 function versionsOf(record: AnyRecord): unknown {
-  const { named } = (Form.of(record) as Form).opened;
+  const { named } = (EditBase.of(record) as EditBase).opened;
   return [record.$conflicts, ...named].map((each) => copyOf(each));
 }

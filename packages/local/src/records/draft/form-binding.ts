@@ -5,9 +5,9 @@
  * blank value, and one that loses the focus copies its text: if Bob has chosen a status that Ann's
  * `<select>` lacks, tabbing past it would erase his choice. So only reported changes count.
  */
-import type { Fields } from "@vclock/protocol/internal";
+import { copyOf, type Fields, isPlainObject, own } from "@vclock/protocol/internal";
 import type { Draft } from "../api.js";
-import { copyOf, isObject, isSame, own } from "../model/values.js";
+import { isSame } from "../model/values.js";
 import { keepFocus } from "./keep-focus.js";
 
 /** The part of react-hook-form that this uses. A name is a path, such as `rows.0.text`. */
@@ -120,7 +120,7 @@ export class FormBinding {
     const children = childrenOf(shown, value);
     if (!children && Array.isArray(shown) && Array.isArray(value)) keepFocus(name, shown, value);
     // A group of checkboxes is one input for a whole array.
-    const isOneInput = Array.isArray(value) && !value.some(isObject);
+    const isOneInput = Array.isArray(value) && !value.some(isPlainObject);
     if (children === undefined || isOneInput || children.some(([step]) => SEPARATOR.test(step)))
       return this.#form.setValue(name, value);
     for (const [step, a, b] of children) this.#write(`${name}.${step}`, a, b);
@@ -133,7 +133,7 @@ function namesIn(...objects: readonly Fields[]): string[] {
 
 /** Pairs the items of two objects, or of two arrays of one length. */
 function childrenOf(a: unknown, b: unknown): [string, unknown, unknown][] | undefined {
-  if (isObject(a) && isObject(b))
+  if (isPlainObject(a) && isPlainObject(b))
     return namesIn(a, b).map((name) => [name, own(a, name), own(b, name)]);
   if (!Array.isArray(a) || !Array.isArray(b) || a.length !== b.length) return undefined;
   return a.map((item: unknown, at) => [`${at}`, item, b[at]]);
@@ -168,7 +168,7 @@ function isSameOrBlank(before: unknown, now: unknown): boolean {
 }
 
 function isBlank(value: unknown): boolean {
-  if (Array.isArray(value) || isObject(value)) return Object.values(value).every(isBlank);
+  if (Array.isArray(value) || isPlainObject(value)) return Object.values(value).every(isBlank);
   // An empty input with `valueAsDate` has an invalid date.
   return value instanceof Date ? Number.isNaN(value.getTime()) : value !== 0 && !value;
 }

@@ -6,16 +6,16 @@
  * @see SPEC.md C-9
  */
 import { packValue, unpackValue } from "@vclock/protocol";
-import { type Fields, headKey, isFields } from "@vclock/protocol/internal";
+import { copyOf, type Fields, headKey, isFields, own } from "@vclock/protocol/internal";
 import { ClosedError, StoreFailedError, StoreFullError } from "@vclock/sdk";
 import { randomId, type UnloadNote } from "../../foundation/index.js";
 import { decode } from "../model/decode.js";
 import { contentOf, FieldsView } from "../model/fields.js";
-import { Form, tick } from "../model/form.js";
+import { EditBase, tick } from "../model/edit-base.js";
 import { type Table, warn } from "../model/table.js";
-import { copyOf, isSame, own } from "../model/values.js";
+import { isSame } from "../model/values.js";
 import { apply, type Change } from "../write/apply.js";
-import { aimAt } from "../write/target.js";
+import { resolveTarget } from "../write/target.js";
 import { save } from "../write/update.js";
 import { storeValid } from "./store-valid.js";
 
@@ -92,10 +92,10 @@ async function takeOver(table: Table, note: UnloadNote): Promise<void> {
 
 /** Replaces what the user has seen or typed. Any other value stays, as a conflict. */
 function redo(table: Table, { id, seen }: Unsaved, edits: readonly UnsavedEdit[]): Change {
-  const plan: Change["plan"] = async (now, noticing, transaction) => {
-    const before = await aimAt({ ...seen, id }).formIn(noticing, now);
-    const record = (await decode(noticing, now, { readAt: tick() }))?.record;
-    const current = record && Form.of(record);
+  const plan: Change["plan"] = async (now, tableInTransaction, transaction) => {
+    const before = await resolveTarget({ ...seen, id }).baseIn(tableInTransaction, now);
+    const record = (await decode(tableInTransaction, now, { readAt: tick() }))?.record;
+    const current = record && EditBase.of(record);
     const stored = contentOf(new FieldsView(table, id, now.versions).versions());
     // The schema may have trimmed or completed what the user has typed.
     const has = (field: string, value: unknown): boolean =>
@@ -106,10 +106,14 @@ function redo(table: Table, { id, seen }: Unsaved, edits: readonly UnsavedEdit[]
         const isOwn = [own(seen, field), ...inFlight.map((each) => each.value)].some((each) =>
           has(field, each),
         );
-        return { field, value, form: (isOwn && current) || before };
+        return { field, value, base: (isOwn && current) || before };
       });
     if (first === undefined) return { writes: [] };
-    return save(table, [first, ...others], before, () => {}).plan(now, noticing, transaction);
+    return save(table, [first, ...others], before, () => {}).plan(
+      now,
+      tableInTransaction,
+      transaction,
+    );
   };
   return { table, id, plan };
 }

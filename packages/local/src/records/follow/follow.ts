@@ -7,7 +7,7 @@
 import type { Fields } from "@vclock/protocol/internal";
 import { type Access, InvalidOptionError, LostError } from "@vclock/sdk";
 import { decode } from "../model/decode.js";
-import { tick } from "../model/form.js";
+import { tick } from "../model/edit-base.js";
 import type { Stored } from "../model/stored.js";
 import { type Table, tableOf, warnOfPlaceholder } from "../model/table.js";
 import type { FollowOptions, RecordChange, RecordChanges } from "./api.js";

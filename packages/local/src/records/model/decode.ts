@@ -1,21 +1,21 @@
 /** Makes the record that the app gets from the keys that are stored. */
-import { type Fields, type RecordVersion, valueOfVersion } from "@vclock/protocol/internal";
+import {
+  copyOf,
+  type Fields,
+  own,
+  patched,
+  type RecordVersion,
+  valueOfVersion,
+  type VersionsByField,
+} from "@vclock/protocol/internal";
 import type { Deletion, FieldVersion, InvalidRecord, StoredRecord } from "../api.js";
 import { authorField } from "./authors.js";
-import {
-  contentOf,
-  exists,
-  FieldsView,
-  isField,
-  type Named,
-  namedOf,
-  onlyFields,
-} from "./fields.js";
-import { Form } from "./form.js";
+import { contentOf, exists, FieldsView, isField, versionsOf, onlyFields } from "./fields.js";
+import { EditBase } from "./edit-base.js";
 import { check } from "./schema.js";
 import type { Stored } from "./stored.js";
 import type { Table } from "./table.js";
-import { copyOf, isSame, own, patched } from "./values.js";
+import { isSame } from "./values.js";
 
 export type AnyRecord = StoredRecord<Fields>;
 
@@ -29,7 +29,7 @@ interface Reading {
   /** A tick from before the read. */
   readonly readAt: number;
   /** The previous form of the same subscription. */
-  readonly earlier?: Form | undefined;
+  readonly earlier?: EditBase | undefined;
   /** Whether to decode only a record that is deleted. */
   readonly deleted?: boolean | undefined;
 }
@@ -45,7 +45,7 @@ export async function decode(
   const { id, state, deletes } = stored;
   const isBroken = state === "broken" && !exists(table, stored);
   if (deleted ? state !== "deleted" : !exists(table, stored) && !isBroken) return undefined;
-  const named = deleted ? stored.versions : namedOf(table, stored);
+  const named = deleted ? stored.versions : versionsOf(table, stored);
   const versions = new FieldsView(table, id, named).versions();
   const content = contentOf(versions);
   const fault = isBroken ? INCOMPLETE : undecodableIn(versions);
@@ -69,7 +69,7 @@ export async function decode(
     ...(reason !== undefined && { $invalid: reason }),
   } as AnyRecord;
   const opened = { id, named, heads: stored.heads, shown, isChecked: reason === undefined };
-  new Form(table, opened, readAt, earlier).attachTo(record);
+  new EditBase(table, opened, readAt, earlier).attachTo(record);
   return {
     record,
     invalid: reason === undefined ? undefined : { id, raw: copyOf(content), reason },
@@ -95,7 +95,7 @@ export async function choiceOf(
 
 async function conflictsOf(
   table: Table,
-  versions: Named,
+  versions: VersionsByField,
   shown: Fields,
   isChecked: boolean,
 ): Promise<Map<string, FieldVersion<unknown>[]>> {
@@ -129,7 +129,7 @@ function deletionOf(deletes: readonly RecordVersion[]): Deletion {
   return { user, writtenAt, pending, expiresAt };
 }
 
-function undecodableIn(versions: Named): string | undefined {
+function undecodableIn(versions: VersionsByField): string | undefined {
   for (const [field, [latest]] of versions)
     if (latest?.type === "undecodable") return `${latest.reason} (at ${field})`;
   return undefined;

@@ -1,26 +1,20 @@
 /** Turns the names in a record's keys into the app's fields: renamed, merged and with defaults. */
 import type { Dot } from "@vclock/clock";
 import {
+  byTime,
   type Fields,
   isReserved,
   isWholeRecord,
-  byTime,
-  type RecordVersion,
-  valueOfVersion,
-} from "@vclock/protocol/internal";
-import {
-  mergedVersions,
   type NameEdit,
-  parsePartName,
-  type PartKind,
-  type StoredField,
-} from "./parts.js";
+  own,
+  type RecordVersion,
+  setOwn,
+  valueOfVersion,
+  type VersionsByField,
+} from "@vclock/protocol/internal";
+import { mergedVersions, parsePartName, type PartKind, type StoredField } from "./parts.js";
 import type { Stored } from "./stored.js";
 import type { Table } from "./table.js";
-import { own, setOwn } from "./values.js";
-
-/** Versions by name, latest first. */
-export type Named = Stored["versions"];
 
 type Parts = Map<string | number | boolean, readonly RecordVersion[]>;
 
@@ -34,7 +28,7 @@ export function exists(table: Table, stored: Stored): boolean {
 }
 
 /** The versions that count. A delete resets a record with defaults. */
-export function namedOf(table: Table, stored: Stored): Named {
+export function versionsOf(table: Table, stored: Stored): VersionsByField {
   return stored.state === "deleted" && table.defaults.has(stored.id) ? new Map() : stored.versions;
 }
 
@@ -57,12 +51,12 @@ export function baseNames(table: Table, field: string): [string, ...string[]] {
 /** The fields of a record, by the app's names. */
 export class FieldsView {
   readonly #table: Table;
-  readonly #named: Named;
+  readonly #named: VersionsByField;
   readonly #defaults: Fields | undefined;
   /** By the stored name of their field, and by kind. */
   readonly #parts = new Map<string, Map<PartKind, Parts>>();
 
-  constructor(table: Table, id: string, named: Named) {
+  constructor(table: Table, id: string, named: VersionsByField) {
     this.#table = table;
     this.#named = named;
     this.#defaults = table.defaults.get(id);
@@ -93,7 +87,7 @@ export class FieldsView {
   }
 
   /** The versions of each field, the shown one first. */
-  versions(): Named {
+  versions(): VersionsByField {
     const { merge, storedAs } = this.#table;
     if (merge.size + storedAs.size + this.#parts.size === 0 && this.#defaults === undefined)
       return this.#named;
@@ -104,7 +98,7 @@ export class FieldsView {
 }
 
 /** The shown value of each field, before `upgrade` and the schema. */
-export function contentOf(versions: Named): Fields {
+export function contentOf(versions: VersionsByField): Fields {
   const content = {};
   versions.forEach((all, name) => {
     if (isField(name) && hasValue(all[0])) setOwn(content, name, valueOfVersion(all[0]));
@@ -124,7 +118,7 @@ export function isField(name: string): boolean {
 }
 
 /** The versions of the edited names, once the edits are stored. */
-export function afterEdits(named: Named, edits: readonly NameEdit[]): Named {
+export function afterEdits(named: VersionsByField, edits: readonly NameEdit[]): VersionsByField {
   const pending = (value: unknown): RecordVersion =>
     Object.assign(unstored(value), { pending: true });
   return new Map(

@@ -1,15 +1,18 @@
 /** What a record was made from. It stays in memory as long as the app holds the record. */
 import type { NodeId } from "@vclock/clock";
-import type { Fields, RecordVersion } from "@vclock/protocol/internal";
-import type { Named } from "./fields.js";
-import { copyOf } from "./values.js";
+import {
+  copyOf,
+  type Fields,
+  type RecordVersion,
+  type VersionsByField,
+} from "@vclock/protocol/internal";
 
 type Versions = readonly RecordVersion[];
 
 /** A record as it was read. */
 export interface Opened {
   readonly id: string;
-  readonly named: Named;
+  readonly named: VersionsByField;
   readonly heads: Versions;
   /** The fields as the app has got them, and whether they have passed the schema. */
   readonly shown: Fields;
@@ -54,7 +57,7 @@ export class PackedOpened implements Opened {
     return this.#unpack(0);
   }
 
-  get named(): Named {
+  get named(): VersionsByField {
     const named = new Map<string, Versions>();
     for (let at = ITEMS; at < this.#items.length; at += ITEMS)
       named.set(this.#items[at] as string, this.#unpack(at));

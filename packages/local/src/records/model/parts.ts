@@ -16,14 +16,20 @@
  * @see SPEC.md C-7
  */
 import {
+  among,
   byTime,
+  isPlainObject,
   latestFirst,
+  type NameEdit,
+  own,
+  patched,
   type RecordVersion,
+  unique,
   valueOfVersion,
   withValue,
 } from "@vclock/protocol/internal";
 import { InvalidValueError } from "@vclock/sdk";
-import { isObject, isSame, own, patched, unique } from "./values.js";
+import { isSame } from "./values.js";
 
 const AS_IN_BASE = "base";
 const FIRST_PARTS_MAX = 200;
@@ -45,16 +51,6 @@ export interface StoredField {
   readonly parts: ReadonlyMap<Member, Versions>;
 }
 
-/** Writes values under one name, in place of those that pass a test. */
-export interface NameEdit {
-  readonly name: string;
-  /** The first one is shown, and the others are in conflict with it. */
-  readonly values: readonly unknown[];
-  readonly replaces: (value: unknown) => boolean;
-  /** Set if the value is not the user's edit, and must hide none. */
-  readonly writtenAtMs?: number | undefined;
-}
-
 export function partName(kind: PartKind, field: string, member: Member): string {
   return `$${kind}${JSON.stringify([field, member])}`;
 }
@@ -73,7 +69,7 @@ export function parsePartName(name: string): [PartKind, string, Member] | undefi
 }
 
 export function isContainer(kind: PartKind | undefined, value: unknown): boolean {
-  return kind === "set" ? Array.isArray(value) : kind === "fields" && isObject(value);
+  return kind === "set" ? Array.isArray(value) : kind === "fields" && isPlainObject(value);
 }
 
 /** The merged value, and then one for each value that is in conflict with it. */
@@ -123,7 +119,7 @@ function baseMembers(base: Versions): unknown[] {
 
 /** A base value that no part has replaced is a version too, as after an edit by an earlier app. */
 function nestedVersions({ base, parts }: StoredField): Map<string, Versions> {
-  const objects = base.filter((each) => isObject(valueOfVersion(each)));
+  const objects = base.filter((each) => isPlainObject(valueOfVersion(each)));
   const names = objects.flatMap((each) => Object.keys(valueOfVersion(each) as object));
   const versionsOf = (name: string): Versions => {
     const stored = parts.get(name) ?? [];
@@ -267,10 +263,6 @@ export function removingParts({ kind, name, parts }: StoredField): NameEdit[] {
 }
 
 /** Returns a test for whether a value equals one of these. */
-export function among(values: readonly unknown[]): (value: unknown) => boolean {
-  return (value) => values.some((each) => isSame(each, value));
-}
-
 function isMember(value: unknown): value is Member {
   return typeof value === "string" || typeof value === "boolean" || Number.isFinite(value);
 }

@@ -1,12 +1,11 @@
 /**
  * Runs `upgrade` and the schema, which are the app's code: they may throw, hang or read records.
  */
-import { type Fields, isFields } from "@vclock/protocol/internal";
+import { copyOf, type Fields, isFields } from "@vclock/protocol/internal";
 import { InvalidValueError } from "@vclock/sdk";
 import { unref } from "@vclock/sdk/internal";
 import { isField } from "./fields.js";
 import type { Table } from "./table.js";
-import { copyOf } from "./values.js";
 
 const DEADLINE_MS = 10_000;
 /**

@@ -1,5 +1,6 @@
 /** The settings of a collection, from the app's options. */
 import {
+  copyOf,
   type Fields,
   headKey,
   isFields,
@@ -19,7 +20,6 @@ import {
 } from "../../foundation/index.js";
 import type { CollectionOptions, FieldMerge, InvalidRecord } from "../api.js";
 import { checkId } from "./stored.js";
-import { copyOf } from "./values.js";
 
 const UNDO_MS = 30 * 24 * 3_600_000;
 /** Such as `meta.tags`, `rows[0]`, `meta/tags`, `*`, or `-createdAt` for an order. */

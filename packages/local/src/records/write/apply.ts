@@ -1,9 +1,10 @@
 /** Reads the records that changes are meant for, and stores the writes that they plan. */
-import { assembleRecord, headKey } from "@vclock/protocol/internal";
+import { assembleRecord, headKey, type Requests } from "@vclock/protocol/internal";
 import { InvalidOptionError, StoreFullError, TooLargeError } from "@vclock/sdk";
-import type { Sequence, Transaction, WriteOptions } from "../../foundation/index.js";
+import type { Transaction, WriteOptions } from "../../foundation/index.js";
 import { checkAuthor } from "../model/authors.js";
-import type { Attempt } from "../model/form.js";
+import type { Attempt } from "../model/edit-base.js";
+import { toSequence, toWrite } from "./requests.js";
 import { rescueAfterWrite } from "./rescue.js";
 import { checkId, readRecord, type Stored } from "../model/stored.js";
 import type { Table } from "../model/table.js";
@@ -27,9 +28,9 @@ export interface Change {
 }
 
 export interface Plan {
-  readonly writes: Sequence;
+  readonly writes: Requests;
   /** For a delete: the writes that keep no content for an undo. */
-  readonly withoutUndo?: () => Sequence;
+  readonly withoutUndo?: () => Requests;
   /** Gets the outcome. */
   readonly attempt?: Attempt;
   /** Runs when the writes are stored. */
@@ -47,7 +48,7 @@ export function apply(changes: readonly Change[]): Promise<void> {
 export function applyBatch(changes: readonly Change[]): Promise<void> {
   return run(changes, async (transaction, plans) => {
     const writes = plans.flatMap((plan) => plan.writes[0] ?? []);
-    const fits = changes[0]?.table.foundation?.fitsOneRequest(writes);
+    const fits = changes[0]?.table.foundation?.fitsOneRequest(writes.map(toWrite));
     await (fits ? storeTogether : storeEach)(transaction, plans);
   });
 }
@@ -76,8 +77,8 @@ async function run(changes: readonly Change[], store: Store): Promise<void> {
         ? assembleRecord(table.prefix, id, [])
         : await readRecord(transaction, table.prefix, id);
       // A new record keeps this table, and a closure would keep all plans with it.
-      const noticing = { ...table, onAsync: transaction.stepAside };
-      return { now, plan: await change.plan(now, noticing, transaction) };
+      const tableInTransaction = { ...table, onAsync: transaction.stepAside };
+      return { now, plan: await change.plan(now, tableInTransaction, transaction) };
     };
     const prepared: { now: Stored; plan: Plan }[] = [];
     for (let at = 0; at < changes.length; at += PARALLEL_MAX)
@@ -99,7 +100,7 @@ async function run(changes: readonly Change[], store: Store): Promise<void> {
 }
 
 async function storeTogether(transaction: Transaction, plans: readonly Plan[]): Promise<void> {
-  const store = async (sequences: readonly Sequence[]): Promise<void> => {
+  const store = async (sequences: readonly Requests[]): Promise<void> => {
     const count = sequences.reduce((most, { length }) => Math.max(most, length), 0);
     const groups = Array.from({ length: count }, (_, at) =>
       sequences.flatMap((each) => each[at] ?? []),
@@ -139,7 +140,7 @@ async function storeEach(transaction: Transaction, plans: readonly Plan[]): Prom
 
 async function write(
   transaction: Transaction,
-  sequences: readonly Sequence[],
+  sequences: readonly Requests[],
   plans: readonly Plan[],
 ): Promise<void> {
   const filled = sequences.map((groups) => groups.filter(({ length }) => length > 0));
@@ -149,7 +150,10 @@ async function write(
     onOutcome: (outcome) => attempts.forEach((attempt) => attempt.take(outcome)),
     ...(attempts.length === 1 && { signal: (attempts[0] as Attempt).signal }),
   };
-  const written = await transaction.writeAll(filled, attempts.length > 0 ? options : {});
+  const written = await transaction.writeAll(
+    filled.map(toSequence),
+    attempts.length > 0 ? options : {},
+  );
   const contexts = new Map(written.map(({ key, context }) => [key, context]));
   for (const attempt of attempts) attempt.contexts = contexts;
 }

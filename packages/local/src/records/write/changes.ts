@@ -1,21 +1,29 @@
 /** Plans the changes that create, delete and restore whole records. */
-import { type Fields } from "@vclock/protocol/internal";
+import {
+  type Fields,
+  GROUP_KEYS_MAX,
+  own,
+  patched,
+  planDelete,
+  planInsert,
+  planUndo,
+  type Seen,
+} from "@vclock/protocol/internal";
 import { RecordExistsError } from "../api.js";
 import type { Change, Plan } from "./apply.js";
 import { authorField, idIn, isForeign } from "../model/authors.js";
 import type { AnyRecord } from "../model/decode.js";
 import { checkNew } from "./edits.js";
 import { baseNames, exists, unstored } from "../model/fields.js";
-import { Form, tick } from "../model/form.js";
+import { EditBase, tick } from "../model/edit-base.js";
 import { partsOfBase } from "../model/parts.js";
 import { noteDelete, noteSave, withSavesSince } from "./recent.js";
 import { check, fieldsOf } from "../model/schema.js";
 import { readRecord, type Stored } from "../model/stored.js";
 import type { Table } from "../model/table.js";
-import { aimAt, noRecord, type Target } from "./target.js";
+import { resolveTarget, noRecord, type Target } from "./target.js";
 import { update } from "./update.js";
-import { isSame, own, patched } from "../model/values.js";
-import { deleting, GROUP_KEYS_MAX, inserting, restoring, type Seen } from "./writes.js";
+import { isSame } from "../model/values.js";
 
 let lastIdMs = 0;
 
@@ -31,17 +39,17 @@ export function insert(table: Table, given: object, inserted?: (made: AnyRecord)
   const fields = fieldsOf(given);
   const ownId = (given as { id?: string }).id;
   const id = ownId ?? idIn(table, newId());
-  const plan = async (now: Stored, noticing: Table): Promise<Plan> => {
+  const plan = async (now: Stored, tableInTransaction: Table): Promise<Plan> => {
     if (exists(table, now))
       throw new RecordExistsError(`${now.key} exists`, { hint: "Use update or upsert." });
-    const { content, shown } = await checkNew(noticing, fields);
+    const { content, shown } = await checkNew(tableInTransaction, fields);
     const { stored, isOneKey } = layoutOf(table, content, ownId !== undefined);
     const named = new Map(Object.entries(stored).map(([name, value]) => [name, [unstored(value)]]));
     const heads = [unstored(isOneKey ? stored : true)];
-    const form = new Form(table, { id, named, heads, shown, isChecked: true }, tick());
-    inserted?.(form.attachTo({ id, ...shown, ...authorField(table, id) }));
+    const base = new EditBase(table, { id, named, heads, shown, isChecked: true }, tick());
+    inserted?.(base.attachTo({ id, ...shown, ...authorField(table, id) }));
     return {
-      writes: inserting(now, stored, isOneKey),
+      writes: planInsert(now, stored, isOneKey),
       done: () => noteSave(table, id),
     };
   };
@@ -52,12 +60,12 @@ export function upsert(table: Table, given: object): Change {
   const fields = fieldsOf(given);
   const { id } = given as { id: string };
   const asUpdate = update(table, id, given, "changed");
-  const plan: Change["plan"] = async (now, noticing, transaction) => {
-    if (exists(table, now)) return asUpdate.plan(now, noticing, transaction);
+  const plan: Change["plan"] = async (now, tableInTransaction, transaction) => {
+    if (exists(table, now)) return asUpdate.plan(now, tableInTransaction, transaction);
     // The record may exist on the servers, and stored defaults would hide its values. So only those
     // that differ in each read are stored.
-    const { content } = await checkNew(noticing, fields);
-    const again = await check(noticing, patched({}, fields));
+    const { content } = await checkNew(tableInTransaction, fields);
+    const again = await check(tableInTransaction, patched({}, fields));
     const isConstant = (field: string): boolean =>
       own(fields, field) === undefined &&
       again.type === "valid" &&
@@ -66,27 +74,28 @@ export function upsert(table: Table, given: object): Change {
       Object.entries(content).filter(([field]) => !isConstant(field)),
     );
     const { stored, isOneKey } = layoutOf(table, needed, true);
-    return { writes: inserting(now, stored, isOneKey), done: () => noteSave(table, id) };
+    return { writes: planInsert(now, stored, isOneKey), done: () => noteSave(table, id) };
   };
   return { table, id, plan };
 }
 
 export function remove(table: Table, target: Target, isForever: boolean): Change {
-  const aim = aimAt(target);
-  const { id } = aim;
+  const resolved = resolveTarget(target);
+  const { id } = resolved;
   // Another user may have restored the record since the user saw it among the deleted ones.
   if (typeof target !== "string" && target.$deleted !== undefined)
     return isForever ? purge(table, id) : { table, id, plan: () => ({ writes: [] }) };
   if (isForever && isForeign(table, id)) return removeForeign(table, id);
-  const plan = async (now: Stored, noticing: Table): Promise<Plan> => {
-    const form = typeof target === "string" ? undefined : await aim.formIn(noticing, now);
-    const seen = form
-      ? { named: withSavesSince(table, form), heads: form.opened.heads }
+  const plan = async (now: Stored, tableInTransaction: Table): Promise<Plan> => {
+    const base =
+      typeof target === "string" ? undefined : await resolved.baseIn(tableInTransaction, now);
+    const seen = base
+      ? { named: withSavesSince(table, base), heads: base.opened.heads }
       : seenIn(now);
-    const withoutUndo = () => deleting(now, seen, table.undoMs, false);
+    const withoutUndo = () => planDelete(now, seen, table.undoMs, false);
     // At the quota, keep no content for an undo: the user deletes to make room.
     const keeps = !isForever && table.local?.status.error?.detail !== "quota";
-    const writes = deleting(now, seen, table.undoMs, keeps);
+    const writes = planDelete(now, seen, table.undoMs, keeps);
     return { writes, withoutUndo, done: () => noteDelete(table, id) };
   };
   return { table, id, plan };
@@ -98,7 +107,7 @@ export function remove(table: Table, target: Target, isForever: boolean): Change
  */
 function removeForeign(table: Table, id: string): Change {
   const plan = (now: Stored): Plan => ({
-    writes: deleting(now, seenIn(now), table.undoMs, false),
+    writes: planDelete(now, seenIn(now), table.undoMs, false),
     done: () => noteDelete(table, id),
   });
   return { table, id, onlyRemoves: true, plan };
@@ -107,13 +116,13 @@ function removeForeign(table: Table, id: string): Change {
 /** Removes the content of a deleted record, unless it was restored or edited meanwhile. */
 export function purge(table: Table, id: string): Change {
   const plan = (now: Stored): Plan => ({
-    writes: now.state === "deleted" ? deleting(now, seenIn(now), table.undoMs, false) : [],
+    writes: now.state === "deleted" ? planDelete(now, seenIn(now), table.undoMs, false) : [],
   });
   return { table, id, onlyRemoves: true, plan };
 }
 
 export function restore(table: Table, target: Target): Change {
-  const { id } = aimAt(target);
+  const { id } = resolveTarget(target);
   // With an id, as with a record in conflict, the user keeps what is shown.
   const isUndo = typeof target !== "string" && target.$conflicts?.$deleted === undefined;
   const plan: Change["plan"] = async (stored, _, transaction) => {
@@ -124,10 +133,10 @@ export function restore(table: Table, target: Target): Change {
     if (now.state === "absent" || now.state === "broken") {
       // Another delete has removed the record for good meanwhile. This one had kept its values.
       if (isCancelled)
-        return { writes: restoring({ ...stored, reads: now.reads }, true, table.oneKey) };
+        return { writes: planUndo({ ...stored, reads: now.reads }, true, table.oneKey) };
       throw noRecord(now);
     }
-    const writes = restoring(now, isUndo && !isCancelled, table.oneKey);
+    const writes = planUndo(now, isUndo && !isCancelled, table.oneKey);
     return { writes, done: () => noteSave(table, id) };
   };
   return { table, id, plan };

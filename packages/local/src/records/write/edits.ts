@@ -4,7 +4,16 @@
  *
  * @see SPEC.md C-2, C-7, C-8
  */
-import { type Fields, valueOfVersion } from "@vclock/protocol/internal";
+import {
+  among,
+  type Fields,
+  type NameEdit,
+  own,
+  patched,
+  unique,
+  valueOfVersion,
+  type VersionsByField,
+} from "@vclock/protocol/internal";
 import { InvalidOptionError, InvalidValueError } from "@vclock/sdk";
 import { choiceOf } from "../model/decode.js";
 import {
@@ -14,16 +23,13 @@ import {
   fieldOfName,
   FieldsView,
   isField,
-  type Named,
   unstored,
 } from "../model/fields.js";
-import type { Form } from "../model/form.js";
+import type { EditBase } from "../model/edit-base.js";
 import {
-  among,
   checkMembers,
   isContainer,
   mergedVersions,
-  type NameEdit,
   nestedEdits,
   type PartKind,
   partsOfBase,
@@ -33,13 +39,13 @@ import {
 } from "../model/parts.js";
 import { check, type Checked, type Valid, valid } from "../model/schema.js";
 import { type Table, warn } from "../model/table.js";
-import { isSame, own, patched, unique, withPropertiesOf, withUnknown } from "../model/values.js";
+import { isSame, withPropertiesOf, withUnknown } from "../model/values.js";
 
 /** A new value for a field. Each field of a draft has its own form. */
-export interface Wish {
+export interface FieldUpdate {
   readonly field: string;
   readonly value: unknown;
-  readonly form: Form;
+  readonly base: EditBase;
 }
 
 /**
@@ -83,42 +89,43 @@ export async function checkNew(
  * @returns the edits for each wish
  * @throws {InvalidValueError}
  */
-export async function planEdits(
+export async function editsOfUpdates(
   table: Table,
-  now: Named,
-  wishes: readonly Wish[],
+  now: VersionsByField,
+  updates: readonly FieldUpdate[],
   resolves: boolean,
 ): Promise<NameEdit[][]> {
-  const { form } = wishes[0] as Wish;
-  const viewOf = (named: Named): FieldsView => new FieldsView(table, form.opened.id, named);
-  const given = Object.fromEntries(wishes.map(({ field, value }) => [field, value]));
+  const { base } = updates[0] as FieldUpdate;
+  const viewOf = (named: VersionsByField): FieldsView =>
+    new FieldsView(table, base.opened.id, named);
+  const given = Object.fromEntries(updates.map(({ field, value }) => [field, value]));
   const view = viewOf(now);
   const current = contentOf(view.versions());
   let content = current;
   const checkWith = (before: Fields): Promise<Checked> =>
-    check(table, { ...table.defaults.get(form.opened.id), ...patched(before, given) });
+    check(table, { ...table.defaults.get(base.opened.id), ...patched(before, given) });
   let checked = await checkWith(content);
   // If other edits have made the record invalid, this one is judged by what its user has seen.
   const mayStayInvalid = async (): Promise<boolean> =>
     (await check(table, current)).type !== "valid";
   if (checked.type === "invalid" && (await mayStayInvalid())) {
-    content = contentOf(viewOf(form.named).versions());
+    content = contentOf(viewOf(base.named).versions());
     checked = await checkWith(content);
   }
   checkKnown(table, valid(checked), given);
   const { patch, fields } = await storable(table, content, given, valid(checked));
 
   const edits: NameEdit[][] = [];
-  for (const wish of wishes) {
-    const { field } = wish;
+  for (const update of updates) {
+    const { field } = update;
     // Nothing says what a failed save has left of a set, so that counts as it is now.
-    const names = wish.form.failed(field).map(({ name }) => name);
+    const names = update.base.failed(field).map(({ name }) => name);
     const members = (view.stored(field).kind === "set" ? names : []).map(
       (name) => [name, now.get(name) ?? []] as const,
     );
-    const seenView = viewOf(new Map([...wish.form.named, ...members]));
+    const seenView = viewOf(new Map([...update.base.named, ...members]));
     const edited = patched(content, patch);
-    const seen = await seenValues(table, seenView, wish, { resolves, edited });
+    const seen = await seenValues(table, seenView, update, { resolves, edited });
     const values = await withUnknownOf(table, edited, field, seen, own(fields, field));
     const stored = { seen: seenView.stored(field), now: view.stored(field) };
     const change = { ...stored, values, known: seen, output: own(fields, field), resolves };
@@ -180,16 +187,16 @@ async function storable(
 async function seenValues(
   table: Table,
   view: FieldsView,
-  { field, form }: Wish,
+  { field, base }: FieldUpdate,
   { resolves, edited }: { readonly resolves: boolean; readonly edited: Fields },
 ): Promise<SeenValue[]> {
   const versions = mergedVersions(view.stored(field));
   const content = contentOf(view.versions());
-  const hasFailed = form.failed(field).length > 0;
+  const hasFailed = base.failed(field).length > 0;
   // Without a stored value, the user has seen the schema's default.
   if (valueOfVersion(versions[0]) === undefined && !(resolves && versions.length > 1))
     return [
-      { version: undefined, input: undefined, output: hasFailed ? undefined : form.valueOf(field) },
+      { version: undefined, input: undefined, output: hasFailed ? undefined : base.valueOf(field) },
     ];
   const seen: SeenValue[] = [];
   for (const [at, each] of versions.slice(0, resolves ? undefined : 1).entries()) {
@@ -203,12 +210,12 @@ async function seenValues(
       check(table, patched(record, { [field]: version }));
     let checked = await checkIn(content);
     // Only a valid record shows what the schema strips, and the edit may be a repair.
-    if (checked.type === "invalid" && (at === 0 || !form.opened.isChecked))
+    if (checked.type === "invalid" && (at === 0 || !base.opened.isChecked))
       checked = await checkIn(edited);
     if (checked.type === "valid")
       seen.push({ version, input: own(checked.input, field), output: own(checked.fields, field) });
-    else if (at === 0 || !form.opened.isChecked || (await choiceOf(table, content, field, each)))
-      seen.push({ version, input: version, output: at === 0 ? form.valueOf(field) : version });
+    else if (at === 0 || !base.opened.isChecked || (await choiceOf(table, content, field, each)))
+      seen.push({ version, input: version, output: at === 0 ? base.valueOf(field) : version });
   }
   return seen;
 }

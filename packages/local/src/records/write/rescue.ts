@@ -4,13 +4,13 @@
  *
  * @see SPEC.md C-6
  */
-import type { RecordVersion } from "@vclock/protocol/internal";
+import { planRescue, type RecordVersion } from "@vclock/protocol/internal";
 import { onAbort } from "@vclock/sdk/internal";
 import { failureOf, type Transaction } from "../../foundation/index.js";
 import { isForeign } from "../model/authors.js";
 import { readRecord, type Stored } from "../model/stored.js";
 import { type Table, warn } from "../model/table.js";
-import { rescuing } from "./writes.js";
+import { toSequence } from "./requests.js";
 
 /** Readers leave the editor and the deleter this much time, or they would all write at once. */
 const GRACE_MS = 60_000;
@@ -60,6 +60,10 @@ export function rescueAfterRead(table: Table, stored: Stored): void {
 }
 
 async function rescue(transaction: Transaction, table: Table, earlier: Stored): Promise<void> {
-  const writes = rescuing(await readRecord(transaction, table.prefix, earlier.id), earlier);
-  if (writes.length > 0) await transaction.writeAll([writes]);
+  const writes = planRescue(
+    await readRecord(transaction, table.prefix, earlier.id),
+    earlier,
+    Date.now(),
+  );
+  if (writes.length > 0) await transaction.writeAll([toSequence(writes)]);
 }

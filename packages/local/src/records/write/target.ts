@@ -4,46 +4,52 @@
  *
  * @see SPEC.md C-2
  */
-import { type Fields, isFields } from "@vclock/protocol/internal";
+import {
+  copyOf,
+  type Fields,
+  isFields,
+  own,
+  type VersionsByField,
+} from "@vclock/protocol/internal";
 import { InvalidOptionError } from "@vclock/sdk";
 import { NoRecordError } from "../api.js";
 import { type AnyRecord, decode } from "../model/decode.js";
-import { baseNames, fieldOfName, isField, type Named, unstored } from "../model/fields.js";
-import { Form, tick } from "../model/form.js";
+import { baseNames, fieldOfName, isField, unstored } from "../model/fields.js";
+import { EditBase, tick } from "../model/edit-base.js";
 import type { Stored } from "../model/stored.js";
 import { type Table, warn } from "../model/table.js";
-import { copyOf, isSame, own } from "../model/values.js";
+import { isSame } from "../model/values.js";
 import { isOwnSave } from "./recent.js";
 
 export type Target = AnyRecord | string;
 
 export const USE_DRAFT = "For a form, use a draft: collection.draft(id), or useDraft.";
 
-export interface Aim {
+export interface EditTarget {
   readonly id: string;
   /** @param passed the fields of an update @throws {NoRecordError | InvalidOptionError} */
-  formIn(table: Table, now: Stored, passed?: Fields): Promise<Form>;
+  baseIn(table: Table, now: Stored, passed?: Fields): Promise<EditBase>;
 }
 
 /** The form of each copy. It holds until the app changes the copy. */
-const guesses = new WeakMap<object, { readonly values: AnyRecord; readonly form: Form }>();
+const guesses = new WeakMap<object, { readonly values: AnyRecord; readonly base: EditBase }>();
 
 /** @throws {InvalidOptionError} */
-export function aimAt(target: Target): Aim {
-  if (typeof target === "string") return { id: target, formIn: formOfNow };
+export function resolveTarget(target: Target): EditTarget {
+  if (typeof target === "string") return { id: target, baseIn: baseOfNow };
   if (!isFields(target) || typeof target.id !== "string")
     throw new InvalidOptionError("Pass a record of the collection, or its id");
-  const known = Form.of(target);
-  if (known !== undefined) return { id: target.id, formIn: () => Promise.resolve(known) };
+  const known = EditBase.of(target);
+  if (known !== undefined) return { id: target.id, baseIn: () => Promise.resolve(known) };
   const values = copyOf({ ...target });
-  const formIn: Aim["formIn"] = async (table, now, passed = {}) => {
+  const baseIn: EditTarget["baseIn"] = async (table, now, passed = {}) => {
     const earlier = guesses.get(target);
-    if (earlier && isSame(earlier.values, values)) return earlier.form;
-    const form = await guessForm(table, values, now, passed);
-    guesses.set(target, { values, form });
-    return form;
+    if (earlier && isSame(earlier.values, values)) return earlier.base;
+    const base = await inferBase(table, values, now, passed);
+    guesses.set(target, { values, base });
+    return base;
   };
-  return { id: target.id, formIn };
+  return { id: target.id, baseIn };
 }
 
 export function noRecord({ key }: Pick<Stored, "key">): NoRecordError {
@@ -51,20 +57,21 @@ export function noRecord({ key }: Pick<Stored, "key">): NoRecordError {
 }
 
 /** An invalid record has a form too, for its repair. */
-async function formOfNow(table: Table, now: Stored): Promise<Form> {
+async function baseOfNow(table: Table, now: Stored): Promise<EditBase> {
   const decoded = await decode(table, now, { readAt: tick() });
   if (decoded === undefined) throw noRecord(now);
-  return Form.of(decoded.record) as Form;
+  return EditBase.of(decoded.record) as EditBase;
 }
 
-async function guessForm(
+async function inferBase(
   table: Table,
   copy: AnyRecord,
   now: Stored,
   passed: Fields,
-): Promise<Form> {
+): Promise<EditBase> {
   const current = (await decode(table, now, { readAt: tick() }))?.record;
-  const { named = new Map() as Named, heads = [] } = (current && Form.of(current)?.opened) ?? {};
+  const { named = new Map() as VersionsByField, heads = [] } =
+    (current && EditBase.of(current)?.opened) ?? {};
   const fields = new Set([...Object.keys(current ?? copy), ...Object.keys(passed)].filter(isField));
   const stale = [...fields].filter(
     (each) => !isAlike(valuesOf(copy, each), valuesOf(current, each)),
@@ -90,7 +97,7 @@ async function guessForm(
   const shown = Object.entries(copy).filter(([name]) => isField(name) && !doubtful.includes(name));
   const opened = { id: now.id, named: seen, shown: Object.fromEntries(shown), isChecked: true };
   // The time of the read is unknown, so it counts as earlier than all changes of this program.
-  return new Form(table, { ...opened, heads: stale.length > 0 ? [] : heads }, 0);
+  return new EditBase(table, { ...opened, heads: stale.length > 0 ? [] : heads }, 0);
 }
 
 /** A field that merges has no conflict in which both values could stay. */

@@ -1,25 +1,24 @@
 /** Plans the changes that edit a record: updates, resolves and the saves of drafts. */
-import { type Fields, valueOfVersion } from "@vclock/protocol/internal";
+import { type Fields, planEdit, valueOfVersion } from "@vclock/protocol/internal";
 import { InvalidOptionError, InvalidValueError } from "@vclock/sdk";
 import type { Change, Plan } from "./apply.js";
 import type { AnyRecord } from "../model/decode.js";
-import { planEdits, type Wish } from "./edits.js";
+import { editsOfUpdates, type FieldUpdate } from "./edits.js";
 import {
   afterEdits,
   baseNames,
   exists,
   fieldOfName,
   isField,
-  namedOf,
+  versionsOf,
   unstored,
 } from "../model/fields.js";
-import { Attempt, type Form } from "../model/form.js";
+import { Attempt, type EditBase } from "../model/edit-base.js";
 import { isDeletedSince, noteSave } from "./recent.js";
 import { fieldsOf } from "../model/schema.js";
 import type { Stored } from "../model/stored.js";
 import { type Table, warn } from "../model/table.js";
-import { aimAt, noRecord, type Target, USE_DRAFT } from "./target.js";
-import { editing } from "./writes.js";
+import { resolveTarget, noRecord, type Target, USE_DRAFT } from "./target.js";
 
 const OVERFLOW =
   "a field has so many values in conflict that edits replace the oldest. " +
@@ -35,42 +34,42 @@ export function update(
   given: object,
   mode: "changed" | "all" | "resolve",
 ): Change {
-  const aim = aimAt(target);
+  const resolved = resolveTarget(target);
   const fields = fieldsOf(given);
-  checkSameId(given, aim.id);
+  checkSameId(given, resolved.id);
   const passed = mode === "all" ? {} : fields;
-  const plan = async (now: Stored, noticing: Table): Promise<Plan> => {
+  const plan = async (now: Stored, tableInTransaction: Table): Promise<Plan> => {
     const isById = typeof target === "string";
     if (isById && !exists(table, now)) throw noRecord(now);
-    const form = await aim.formIn(noticing, now, mode === "changed" ? fields : {});
-    checkNotDeleted(table, now, form);
+    const base = await resolved.baseIn(tableInTransaction, now, mode === "changed" ? fields : {});
+    checkNotDeleted(table, now, base);
     // After a rejected insert, none of the record's values is stored.
     const isUndone = now.state === "absent" && table.foundation?.undone(now.key) !== undefined;
     // A choice that equals a default is stored too, because the servers may have another value.
     const isDefault = (field: string): boolean =>
-      isById && fields[field] !== undefined && !form.named.has(baseNames(table, field)[0]);
-    const wishes = Object.keys(fields)
+      isById && fields[field] !== undefined && !base.named.has(baseNames(table, field)[0]);
+    const updates = Object.keys(fields)
       .filter(
         (field) =>
-          mode !== "changed" || isUndone || isDefault(field) || form.isChanged(field, fields),
+          mode !== "changed" || isUndone || isDefault(field) || base.isChanged(field, fields),
       )
       .map((field) => {
-        const value = mode === "changed" ? form.rebased(field, fields[field]) : fields[field];
-        return { field, value, form };
+        const value = mode === "changed" ? base.rebased(field, fields[field]) : fields[field];
+        return { field, value, base };
       });
-    if (mode === "changed") warnOfStaleForm(table, wishes, fields);
+    if (mode === "changed") warnOfStaleForm(table, updates, fields);
     if (mode === "resolve" && now.isOneKey) checkResolvesAll(target as AnyRecord, fields);
-    const planned = await edit(noticing, now, form, wishes, {
+    const planned = await edit(tableInTransaction, now, base, updates, {
       resolves: mode === "resolve",
       passed,
     });
     const done = (): void => {
-      form.didPass(passed);
+      base.didPass(passed);
       planned.done?.();
     };
     return { ...planned, done };
   };
-  return { table, id: aim.id, plan };
+  return { table, id: resolved.id, plan };
 }
 
 /** @throws {InvalidValueError} */
@@ -87,13 +86,16 @@ export function checkSameId(fields: { readonly id?: unknown }, id: string): void
  */
 export function save(
   table: Table,
-  wishes: readonly [Wish, ...Wish[]],
-  latest: Form,
+  updates: readonly [FieldUpdate, ...FieldUpdate[]],
+  latest: EditBase,
   started: (attempt: Attempt) => void,
 ): Change {
-  const plan = async (now: Stored, noticing: Table): Promise<Plan> => {
-    checkNotDeleted(table, now, wishes[0].form);
-    const planned = await edit(noticing, now, latest, wishes, { resolves: false, passed: {} });
+  const plan = async (now: Stored, tableInTransaction: Table): Promise<Plan> => {
+    checkNotDeleted(table, now, updates[0].base);
+    const planned = await edit(tableInTransaction, now, latest, updates, {
+      resolves: false,
+      passed: {},
+    });
     if (planned.attempt) started(planned.attempt);
     return planned;
   };
@@ -101,36 +103,37 @@ export function save(
 }
 
 /** A late autosave must not bring back a record that the same user has just deleted. */
-function checkNotDeleted(table: Table, now: Stored, form: Form): void {
-  if (!exists(table, now) && isDeletedSince(table, form)) throw noRecord(now);
+function checkNotDeleted(table: Table, now: Stored, base: EditBase): void {
+  if (!exists(table, now) && isDeletedSince(table, base)) throw noRecord(now);
 }
 
 async function edit(
   table: Table,
   now: Stored,
-  form: Form,
-  wishes: readonly Wish[],
+  base: EditBase,
+  updates: readonly FieldUpdate[],
   { resolves, passed }: { readonly resolves: boolean; readonly passed: Fields },
 ): Promise<Plan> {
-  if (wishes.length === 0) return { writes: [] };
+  if (updates.length === 0) return { writes: [] };
   const isGone = now.state === "absent" || now.state === "broken";
-  const fields = wishes.map(({ field }) => field);
-  const seen = isGone ? form.whole(fields) : form.named;
-  const named = isGone ? new Map([...seen, ...now.versions]) : namedOf(table, now);
-  const edits = await planEdits(
+  const fields = updates.map(({ field }) => field);
+  const seen = isGone ? base.whole(fields) : base.named;
+  const named = isGone ? new Map([...seen, ...now.versions]) : versionsOf(table, now);
+  const edits = await editsOfUpdates(
     mayHaveParts(now) ? table : withoutParts(table),
     named,
-    wishes,
+    updates,
     resolves,
   );
 
   const hasDefaults = table.defaults.has(now.id);
   // With defaults, a head would have only the edited fields, and hide those of another device.
-  const [head = unstored(table.oneKey && !hasDefaults ? {} : true), ...others] = form.opened.heads;
+  const [head = unstored(table.oneKey && !hasDefaults ? {} : true), ...others] = base.opened.heads;
   const isReset = hasDefaults && now.state === "deleted";
-  const failed = wishes.flatMap((wish) => wish.form.failed(wish.field));
-  const writes = editing(now, {
+  const failed = updates.flatMap((update) => update.base.failed(update.field));
+  const writes = planEdit(now, {
     edits: edits.flat(),
+    nowMs: Date.now(),
     seen: { named: seen, heads: [head, ...others] },
     isOneKey: !isReset && (now.isOneKey ?? (head.type === "value" && head.value !== true)),
     isReset,
@@ -141,7 +144,7 @@ async function edit(
   });
   const attempt = new Attempt(table, fields);
   const done = (): void => {
-    for (const [at, { field, value, form: editor }] of wishes.entries()) {
+    for (const [at, { field, value, base: editor }] of updates.entries()) {
       const saved = afterEdits(editor.named, edits[at] ?? []);
       editor.didSave(field, { value, named: saved, attempt, passed: Object.keys(passed) });
       noteSave(table, now.id, saved);
@@ -168,9 +171,9 @@ function withoutParts(table: Table): Table {
  * A form library keeps the values that it started with, while a subscription passes on the record's
  * new ones. The next save of the whole form then undoes another user's edit.
  */
-function warnOfStaleForm(table: Table, wishes: readonly Wish[], fields: Fields): void {
+function warnOfStaleForm(table: Table, updates: readonly FieldUpdate[], fields: Fields): void {
   if (Object.keys(fields).length < 2) return;
-  for (const { field } of wishes.filter((each) => each.form.setsBack(each.field, each.value)))
+  for (const { field } of updates.filter((each) => each.base.setsBack(each.field, each.value)))
     warn(table, `update has set back the field ${field}, which had just changed. ${USE_DRAFT}`);
 }
 

@@ -11,7 +11,7 @@ import { DeviceFoundation } from "../../../src/foundation/device-foundation.js";
 import type { Housekeeping, Transaction, Write } from "../../../src/foundation/index.js";
 import { Records } from "../../../src/records/collection.js";
 import { FieldsView } from "../../../src/records/model/fields.js";
-import { Attempt } from "../../../src/records/model/form.js";
+import { Attempt } from "../../../src/records/model/edit-base.js";
 import { type Canary, patch } from "../canaries.js";
 
 type Body = (transaction: Transaction) => Promise<unknown>;

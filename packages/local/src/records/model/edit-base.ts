@@ -6,24 +6,28 @@
  */
 import { CausalContext } from "@vclock/clock";
 import {
+  among,
   fieldKey,
   type Fields,
   headKey,
   isFields,
+  isPlainObject,
   isReserved,
+  own,
   type RecordVersion,
   valueOfVersion,
+  type VersionsByField,
 } from "@vclock/protocol/internal";
 import type { Outcome, Undone } from "../../foundation/index.js";
-import { fieldOfName, FieldsView, type Named } from "./fields.js";
+import { fieldOfName, FieldsView } from "./fields.js";
 import { type Opened, PackedOpened } from "./opened.js";
-import { among, isContainer, mergedVersions, rebased } from "./parts.js";
+import { isContainer, mergedVersions, rebased } from "./parts.js";
 import type { Table } from "./table.js";
-import { isObject, isSame, own } from "./values.js";
+import { isSame } from "./values.js";
 
 /** Vue and Svelte wrap records in proxies, which a weak map does not know. They leave functions. */
-const FORM = Symbol.for("vclock.form");
-const forms = new WeakMap<object, Form>();
+const BASE = Symbol.for("vclock.form");
+const forms = new WeakMap<object, EditBase>();
 
 let ticks = 0;
 
@@ -79,7 +83,7 @@ export class Attempt {
 export interface Save {
   readonly value: unknown;
   /** The versions that the user knows under the names that their saves have changed. */
-  readonly named: Named;
+  readonly named: VersionsByField;
   readonly attempt: Attempt;
   /** The names of all fields in the last call that passed this value. */
   readonly passed: readonly string[];
@@ -105,7 +109,7 @@ interface Series {
 const NO_SAVES: ReadonlyMap<string, Save> = new Map();
 
 /** Most records are never saved, so the maps and sets of a form are made at their first use. */
-export class Form {
+export class EditBase {
   /** Whether the record is from a subscription, so that a row and a form may both save it. */
   isShared = false;
   readonly opened: Opened;
@@ -119,7 +123,7 @@ export class Form {
   readonly #earlierReadAt: number;
 
   /** @param earlier the previous form of the same subscription */
-  constructor(table: Table, opened: Opened, readAt: number, earlier?: Form) {
+  constructor(table: Table, opened: Opened, readAt: number, earlier?: EditBase) {
     this.opened = new PackedOpened(opened);
     this.readAt = readAt;
     this.#table = table;
@@ -131,20 +135,20 @@ export class Form {
   }
 
   /** `undefined` for a copy of a record, as from `{ ...record }` or JSON. */
-  static of(record: object): Form | undefined {
-    return forms.get(record) ?? (record as { [FORM]?: () => Form })[FORM]?.();
+  static of(record: object): EditBase | undefined {
+    return forms.get(record) ?? (record as { [BASE]?: () => EditBase })[BASE]?.();
   }
 
   /** A backend's records get no symbol, because React's server components refuse those. */
   attachTo<R extends object>(record: R): R {
     const isInApp = this.#table.local !== undefined || "document" in globalThis;
-    if (isInApp) Object.defineProperty(record, FORM, { value: () => this });
+    if (isInApp) Object.defineProperty(record, BASE, { value: () => this });
     else forms.set(record, this);
     return record;
   }
 
   /** What the user has seen, with their own saves. */
-  get named(): Named {
+  get named(): VersionsByField {
     const saves = [...this.#saved().values()].filter(({ attempt }) => !attempt.isDoubtful);
     const opened = Array.from(this.opened.named, ([name, versions]) => {
       const left = versions.filter((each) => this.#undone(name, each) === undefined);
@@ -159,7 +163,7 @@ export class Form {
    *
    * @param edited the fields that are about to get new values
    */
-  whole(edited: readonly string[]): Named {
+  whole(edited: readonly string[]): VersionsByField {
     const named = new Map(this.named);
     for (const [name, versions] of this.opened.named) {
       const field = fieldOfName(this.#table, name);
@@ -328,7 +332,9 @@ export class Form {
     const merged = valueOfVersion(mergedVersions(stored)[0]);
     const known = { ...(own(this.opened.shown, field) as object), ...(value as object) };
     const isKnown = ([name]: [string, unknown]): boolean => Object.hasOwn(known, name);
-    return isObject(merged) ? Object.fromEntries(Object.entries(merged).filter(isKnown)) : merged;
+    return isPlainObject(merged)
+      ? Object.fromEntries(Object.entries(merged).filter(isKnown))
+      : merged;
   }
 
   #shows({ named }: Save): boolean {

@@ -1,0 +1,99 @@
+/**
+ * What the planners of this folder take and return. They are pure: each takes a record as it is
+ * stored now, and returns the writes of a change. A device puts those into its outbox, and a client
+ * sends them.
+ */
+import { CausalContext, VersionVector } from "@vclock/clock";
+import { type DatedValue, inRounds } from "../deletes.js";
+import { patched } from "../field-values.js";
+import {
+  type AssembledRecord,
+  type Fields,
+  type RecordKey,
+  type RecordVersion,
+  valueOfVersion,
+  type VersionsByField,
+} from "../layout.js";
+import { splitRecord } from "./split.js";
+
+/** A record with the context of each key's read. */
+export type StoredRecord = AssembledRecord<RecordKey & { readonly context: CausalContext }>;
+
+export interface RecordWrite {
+  readonly key: string;
+  /** `undefined` deletes the key. */
+  readonly value: unknown;
+  readonly context: CausalContext;
+  /** The old time of a value that is written back. */
+  readonly writtenAtMs?: number | undefined;
+  /** Only the head of a deleted record has one. */
+  readonly ttlMs?: number | undefined;
+}
+
+/** Each is one atomic update. They are sent in this order. */
+export type Requests = readonly (readonly RecordWrite[])[];
+
+/** What the user has seen, with their own saves. */
+export interface Seen {
+  readonly named: VersionsByField;
+  readonly heads: readonly RecordVersion[];
+}
+
+/** Adds values with their old times to a group of writes. They replace nothing. */
+export function withWriteBack(
+  values: readonly DatedValue[],
+  first: readonly RecordWrite[],
+): Requests {
+  const taken = new Set(first.map(({ key }) => key));
+  const groups: RecordWrite[][] = [[...first]];
+  for (const [round, all] of inRounds(values).entries()) {
+    for (const { key, value, atMs } of all) {
+      const write: RecordWrite = { key, value, context: CausalContext.empty, writtenAtMs: atMs };
+      (groups[round + Number(taken.has(key))] ??= []).push(write);
+    }
+  }
+  return groups.flatMap(splitRecord);
+}
+
+/** The content of the head of a record that is one key. */
+export function contentOfNames(named: VersionsByField): Fields {
+  return patched(
+    {},
+    Object.fromEntries([...named].map(([name, [first]]) => [name, valueOfVersion(first)])),
+  );
+}
+
+/** Covers the versions of one key whose values pass a test. */
+export function contextCovering(
+  now: StoredRecord,
+  key: string,
+  passes: (value: unknown) => boolean = () => true,
+): CausalContext {
+  const read = now.reads.get(key);
+  // The context of the read also covers the siblings that a server's merge rule has merged.
+  const isAll = read?.versions.every((each) => passes(valueOfVersion(each)));
+  return read && isAll ? read.context : contextOfDots(now, key, passes);
+}
+
+export function contextOfDots(
+  { reads }: StoredRecord,
+  key: string,
+  passes: (value: unknown) => boolean,
+): CausalContext {
+  const versions = (reads.get(key)?.versions ?? []).filter((each) => passes(valueOfVersion(each)));
+  return CausalContext.of(
+    VersionVector.empty,
+    versions.map(({ dot }) => dot),
+  );
+}
+
+/** `undefined` deletes the key. */
+export function writeOf(
+  key: string,
+  value: unknown,
+  context: CausalContext,
+  writtenAtMs?: number,
+): RecordWrite[] {
+  if (value !== undefined) return [{ key, value, context, writtenAtMs }];
+  return context.isEmpty ? [] : [{ key, value, context }];
+}
