@@ -1,5 +1,6 @@
-// Checks the shape of the manual: its pages are short and in the contents, those for apps avoid the
-// terms of the internals, and what has one place is said nowhere else.
+// Checks the shape of the manual: its pages are in the contents, those for apps avoid the terms of
+// the internals, and what has one place is said nowhere else. A long page only gets a warning.
+// Under a hard limit, authors compress a page or split it at the wrong place.
 import { readFileSync } from "node:fs";
 import { join, posix } from "node:path";
 import { pathToFileURL } from "node:url";
@@ -54,9 +55,6 @@ export function countWords(markdown) {
 export function checkPage(file, markdown, { listed, readmes }) {
   const problems = [];
   const words = countWords(markdown);
-  if (PAGE.test(file) && words > PAGE_WORDS_MAX) {
-    problems.push(`${file}: has ${words} words. Split it, and do not compress it`);
-  }
   if (readmes.has(file) && words > README_WORDS_MAX) {
     problems.push(`${file}: has ${words} words. Move the details into the manual`);
   }
@@ -70,6 +68,13 @@ export function checkPage(file, markdown, { listed, readmes }) {
   return problems;
 }
 
+/** Advice on one Markdown file, as messages. It does not fail the check. */
+export function warningsOf(file, markdown) {
+  const words = countWords(markdown);
+  if (!PAGE.test(file) || words <= PAGE_WORDS_MAX) return [];
+  return [`${file}: has ${words} words. Split it if it covers two tasks, and do not compress it`];
+}
+
 function checkManual() {
   const read = (file) => readFileSync(join(root, file), "utf8");
   const links = read(CONTENTS).matchAll(/\]\(([^)\s#]+)/g);
@@ -77,9 +82,10 @@ function checkManual() {
     listed: new Set(Array.from(links, ([, link]) => posix.join("docs", link))),
     readmes: new Set(publicPackages().map(({ dir }) => `${dir}/README.md`)),
   };
-  const problems = listFiles()
-    .filter((file) => file.endsWith(".md") && !file.endsWith(".api.md"))
-    .flatMap((file) => checkPage(file, read(file), manual));
+  const files = listFiles().filter((file) => file.endsWith(".md") && !file.endsWith(".api.md"));
+  const warnings = files.flatMap((file) => warningsOf(file, read(file)));
+  const problems = files.flatMap((file) => checkPage(file, read(file), manual));
+  for (const warning of warnings) console.warn(`warning: ${warning}`);
   for (const problem of problems) console.error(problem);
   process.exitCode = problems.length === 0 ? 0 : 1;
 }
