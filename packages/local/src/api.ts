@@ -208,7 +208,7 @@ export interface Local {
   update(key: string, value: Storable, options?: LocalWriteOptions): Promise<LocalWritten>;
   delete(key: string, options?: Pick<LocalWriteOptions, "context">): Promise<LocalWritten>;
   /**
-   * Changes up to 999 keys and about 1 MiB atomically. `remove` deletes a key. In a site, the keys
+   * Changes up to 999 keys and 1.25 MiB atomically. `remove` deletes a key. In a site, the keys
    * must be in one part.
    */
   updateMany(

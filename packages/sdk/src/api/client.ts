@@ -219,7 +219,7 @@ export interface Access {
    * Writes up to 1,000 keys and 16 MiB, such as `Object.entries({ a: 1, b: 2 })` or a `Map`. All
    * values are checked before the first one is sent.
    *
-   * Updates of about 1 MiB together are atomic: all of them are applied, or none, and no reader
+   * Updates of up to 1.25 MiB together are atomic: all of them are applied, or none, and no reader
    * sees only some. Larger ones are written one by one, and so are all if the server runs an
    * earlier release, or if a site has the keys in different parts. With `atomic: true`, these calls
    * fail instead.
