@@ -5,7 +5,7 @@ import type { UserEntry } from "../src/access/access-list.js";
 import { valueOf } from "./support/client.js";
 import { TestIssuer } from "./support/issuer.js";
 import { collectLog } from "./support/log-lines.js";
-import { OWN, SPACE, textOf } from "./support/spaces.js";
+import { encodeText, OWN, SPACE } from "./support/spaces.js";
 import { ALL, type Caller, FAR, FRAMED, Host, STAMPING_HOSTS } from "./support/transports.js";
 
 const WRITTEN_AT = "2020-02-03T04:05:06.007Z";
@@ -79,7 +79,7 @@ describe.each(STAMPING_HOSTS)("at a %s", (kind) => {
     expect(await ann.update(`${key}more`)).toBe("store-full");
 
     await host.ban("app:ann");
-    expect(await write(operator, `${SPACE}members/app:bob`, textOf("reader"))).toBe("ok");
+    expect(await write(operator, `${SPACE}members/app:bob`, encodeText("reader"))).toBe("ok");
     expect(logged("membership")).toMatchObject([
       { user: "operator", author: "app:ann", member: "app:bob" },
     ]);

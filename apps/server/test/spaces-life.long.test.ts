@@ -10,6 +10,7 @@ import { TestCluster } from "./support/cluster.js";
 import { TestIssuer } from "./support/issuer.js";
 import {
   ask,
+  encodeText,
   invitation,
   OWN,
   PATIENT,
@@ -18,7 +19,6 @@ import {
   SPACE,
   spaceOf,
   start,
-  textOf,
   texts,
 } from "./support/spaces.js";
 import { ALL, Host, STAMPING_HOSTS } from "./support/transports.js";
@@ -159,7 +159,7 @@ describe.each(STAMPING_HOSTS)("at a %s", (kind) => {
     const { host, socket } = await start(kind);
     const [ann, admin] = [await socket("owner"), await socket("admin")];
     const many = Array.from({ length: 250 }, (_, at) => `${at % 2 ? SPACE : FILES}${at}`);
-    const others = many.map((key) => ({ key, value: textOf("v") }));
+    const others = many.map((key) => ({ key, value: encodeText("v") }));
     await set(admin, `${PRESENCE}app:admin/0`, "here", { others });
     await set(ann, invitation("s"), "writer");
     await set(ann, `${spaceOf("aa")}k`, "another space");
@@ -302,7 +302,7 @@ it("an admin's links end with their self-demotion, but not if it is refused", as
   await set(await socket("owner"), invitation("hers"), "admin");
   await join(bob, "hers");
   await set(bob, invitation("his"), "writer");
-  const others = [{ key: `${SPACE}large`, value: textOf("x".repeat(20_000)) }];
+  const others = [{ key: `${SPACE}large`, value: encodeText("x".repeat(20_000)) }];
   expect(await set(bob, member("bob"), "reader", { others })).toMatchObject({ applied: "no" });
   expect(await join(await socket("cy"), "his")).toBe("ok");
   expect(await says(set(bob, member("bob"), "reader"))).toBe("ok");

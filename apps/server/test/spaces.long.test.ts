@@ -9,6 +9,7 @@ import { value } from "./support/http.js";
 import { TestIssuer } from "./support/issuer.js";
 import {
   ask,
+  encodeText,
   invitation,
   OWN,
   PATIENT,
@@ -19,7 +20,6 @@ import {
   SPACE,
   spaceOf,
   start,
-  textOf,
   texts,
 } from "./support/spaces.js";
 import {
@@ -40,7 +40,8 @@ const rules = {
 } as const;
 
 function put(caller: Caller, key: string, text: string): Promise<string> {
-  if (isFramed(caller.transport)) return caller.ask({ type: "update", key, value: textOf(text) });
+  if (isFramed(caller.transport))
+    return caller.ask({ type: "update", key, value: encodeText(text) });
   if (caller.transport === "/v1")
     return caller.fetch(`/v1/keys/${query(key)}`, {
       method: "PUT",
@@ -87,7 +88,7 @@ type Ways = Readonly<Record<string, (key: string) => Try>>;
 
 /** Any member may write it, so only the other key of a request decides. */
 const FREE = `${SPACE}polls/free`;
-const V = { value: textOf("v") };
+const V = { value: encodeText("v") };
 const other = (key: string, given?: object) => ({ others: [{ key, value: given }] });
 const batch = (method: string, key: string, more = {}): Try => {
   const operations = [
@@ -180,7 +181,7 @@ const TABLE: readonly Row[] = [
     framed({
       type: "update",
       key: `${SPACE}n`,
-      value: textOf(""),
+      value: encodeText(""),
       add: { amount: 1 },
       returnVersions: true,
     }),

@@ -3,14 +3,14 @@ import { VersionVector } from "@vclock/clock";
 import type { ChangesReply } from "@vclock/protocol";
 import { describe, expect, it } from "vitest";
 import { TestClient } from "./support/client.js";
-import { ask, PATIENT, set, SPACE, start, textOf } from "./support/spaces.js";
+import { ask, encodeText, PATIENT, set, SPACE, start } from "./support/spaces.js";
 import { listing, TestStream } from "./support/stream.js";
 import { type Host, HOSTS } from "./support/transports.js";
 import { waitFor } from "./support/wait-for.js";
 
 const [READER, SECRET] = [`${SPACE}members/app:reader`, `${SPACE}k/secret`];
 const DENIED = { type: "errorReply", reason: "not-allowed" };
-const update = (key: string, text: string) => ({ key, value: textOf(text) });
+const update = (key: string, text: string) => ({ key, value: encodeText(text) });
 
 async function fill({ root }: Host, count: number, text = "v"): Promise<void> {
   await Promise.all(Array.from({ length: count }, (_, at) => set(root, `${SPACE}k/${at}`, text)));

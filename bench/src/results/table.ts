@@ -63,7 +63,7 @@ export function figure(value: number | undefined): string {
   return value >= 10 ? value.toFixed(1) : value.toFixed(2);
 }
 
-function textOf(cell: Cell): string {
+function formatCell(cell: Cell): string {
   if (typeof cell === "string") return cell;
   if (typeof cell !== "object") return figure(cell);
   const { quotient, range } = cell;
@@ -77,7 +77,7 @@ function layOut(
   rule: (width: number, isText: boolean) => string,
 ): string[][] {
   const { head, rows } = withRatiosFirst(table);
-  const texts = rows.map((row) => row.map(textOf));
+  const texts = rows.map((row) => row.map(formatCell));
   const columns = head.map((title, at) => ({
     width: Math.max(widthMin, title.length, ...texts.map((row) => row[at]?.length ?? 0)),
     isText: typeof rows.find((row) => row[at] !== undefined)?.[at] === "string",

@@ -37,7 +37,7 @@ async function start() {
   };
 }
 
-async function textOf(files: Files, file: FileRef | undefined): Promise<string> {
+async function downloadText(files: Files, file: FileRef | undefined): Promise<string> {
   const state = await files.get(file as FileRef);
   return state.type === "ready" ? state.blob.text() : state.type;
 }
@@ -65,7 +65,7 @@ it("moves records, text, counters and files, with their times", async () => {
 
   const offline = await signIn(false);
   expect((await offline.pending()).map(({ writtenAt }) => writtenAt)).toEqual(times);
-  expect(await textOf(openFiles(offline), photo)).toBe("cat");
+  expect(await downloadText(openFiles(offline), photo)).toBe("cat");
   await offline.close();
   const local = await signIn();
   await openFiles(local).synced();
@@ -76,7 +76,7 @@ it("moves records, text, counters and files, with their times", async () => {
   const moved = await all(collection(other, `${ANN}cards/`, { schema }).list());
   expect(moved).toMatchObject([{ id: card.id, title: "new" }]);
   expect(moved[0]?.$conflicts).toBeUndefined();
-  expect(await textOf(openFiles(other), moved[0]?.photo)).toBe("cat");
+  expect(await downloadText(openFiles(other), moved[0]?.photo)).toBe("cat");
   expect(await other.get(`${ANN}visits`)).toBe(12);
   const copy = new Doc();
   await syncDoc(other, `${ANN}note/`, copy).loaded;
@@ -146,7 +146,7 @@ it("moves a deleted record with its undo, and knows its collection", async () =>
   const moved = collection(other, `${ANN}cards/`, { schema });
   expect(await moved.get(card.id)).toBeUndefined();
   await moved.restore(card.id);
-  expect(await textOf(openFiles(other), (await moved.get(card.id))?.photo)).toBe("cat");
+  expect(await downloadText(openFiles(other), (await moved.get(card.id))?.photo)).toBe("cat");
 });
 
 it("picks up the changes and files that were rejected", async () => {
@@ -169,7 +169,7 @@ it("picks up the changes and files that were rejected", async () => {
   expect(await local.rejected()).toEqual([]);
   const [card] = await all(collection(other, `${ANN}cards/`, { schema }).list());
   expect([card?.title, card?.$conflicts]).toEqual(["new", undefined]);
-  expect(await textOf(openFiles(other), card?.photo)).toBe("cat");
+  expect(await downloadText(openFiles(other), card?.photo)).toBe("cat");
   expect(await other.get(`${ANN}visits`)).toBe(2);
 });
 
@@ -186,7 +186,7 @@ it("moves the changes of a copy whose token function had no token", async () => 
   await sync(local, other);
   expect(await other.get(`${ANN}title`)).toBe("guest");
   const moved = { ...photo, key: photo.key.replace("guest", "ann") };
-  expect(await textOf(openFiles(other), moved)).toBe("cat");
+  expect(await downloadText(openFiles(other), moved)).toBe("cat");
 });
 
 it("moves each change once if two tabs open at the same time, and a late one later", async () => {
@@ -246,7 +246,7 @@ it("moves the files beside a prefix, and those that did not fit at the next open
   await first.close();
   const files = openFiles(await open(options));
   expect(files.pending).toMatchObject([{ file: { key: photo.key.replace("guest", "ann") } }]);
-  expect(await textOf(files, photo)).toBe("cat");
+  expect(await downloadText(files, photo)).toBe("cat");
 });
 
 it("rejects a group whose new key would be too long, and keeps its values", async () => {
@@ -331,5 +331,5 @@ it("leaves a copy that release c9607f31 can send, after a rollback", async () =>
   await old.close();
   const { local } = await world.device({ prefixes: [ANN] });
   await local.synced();
-  expect(await textOf(openFiles(local), await local.get<FileRef>(`${ANN}photo`))).toBe("cat");
+  expect(await downloadText(openFiles(local), await local.get<FileRef>(`${ANN}photo`))).toBe("cat");
 });

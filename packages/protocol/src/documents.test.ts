@@ -5,12 +5,12 @@ import * as protocol from "./index.js";
 
 const url = (name: string): URL => new URL(`../${name}`, import.meta.url);
 /** Without the padding of tables. */
-const textOf = (document: string): string => document.replaceAll(/ {2,}|-{3,}/g, " ");
+const removePadding = (document: string): string => document.replaceAll(/ {2,}|-{3,}/g, " ");
 
 it("MESSAGES.md lists what the schema says; UPDATE_WIRE=1 writes it anew", () => {
   const document = messagesDocument();
   if (process.env["UPDATE_WIRE"] === "1") writeFileSync(url("MESSAGES.md"), document);
-  expect(textOf(readFileSync(url("MESSAGES.md"), "utf8"))).toBe(textOf(document));
+  expect(removePadding(readFileSync(url("MESSAGES.md"), "utf8"))).toBe(removePadding(document));
 });
 
 it("the manual lists every error with its code", () => {
@@ -35,6 +35,8 @@ it("the manual lists every error with its code", () => {
     (name) => name.endsWith("Error") && !bases.has(name),
   );
   expect(samples.map(({ name }) => name).toSorted()).toEqual(classes.toSorted());
-  const page = textOf(readFileSync(url("../../docs/internals/packages/protocol.md"), "utf8"));
+  const page = removePadding(
+    readFileSync(url("../../docs/internals/packages/protocol.md"), "utf8"),
+  );
   for (const { code, name } of samples) expect(page).toContain(`| \`${code}\` | \`${name}\` |`);
 });

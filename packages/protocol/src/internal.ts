@@ -68,6 +68,7 @@ export * from "./spaces/check/check.js";
 export type * from "./spaces/check/steps.js";
 export * from "./spaces/check/stream.js";
 export * from "./spaces/keys.js";
+export * from "./spaces/members.js";
 export * from "./spaces/outline.js";
 export * from "./spaces/roles.js";
 export * from "./spaces/standing.js";

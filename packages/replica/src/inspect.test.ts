@@ -6,7 +6,7 @@ import { inspect, inspectContainer, inspectCut, inspectIdentity } from "./inspec
 import { Table, textKey } from "./state/layout/keyspace.js";
 import { Cluster } from "../test/support/cluster.js";
 import { TestDisk } from "../test/support/test-disk.js";
-import { textOf } from "../test/support/values.js";
+import { decodeText } from "../test/support/values.js";
 
 const IDENTITY = textKey(Table.meta, "identity");
 const CUT = textKey(Table.meta, "cut");
@@ -31,8 +31,8 @@ describe("what a replica has left", () => {
     const found = inspect(disk);
     expect(found?.cut.clock.toJSON()).toEqual({ [node]: 1 });
     expect(found?.cut).toEqual(inspectCut(disk));
-    expect(found?.containers.get("k")?.map(({ value }) => textOf(value))).toEqual(["durable"]);
-    expect(inspectContainer(disk, "k").map(({ value }) => textOf(value))).toEqual(["durable"]);
+    expect(found?.containers.get("k")?.map(({ value }) => decodeText(value))).toEqual(["durable"]);
+    expect(inspectContainer(disk, "k").map(({ value }) => decodeText(value))).toEqual(["durable"]);
     expect(inspectContainer(disk, "other")).toEqual([]);
   });
 

@@ -112,7 +112,7 @@ class Pen {
     this.#last = time;
     this.#mark(first, row);
     const linesMax = row.mark === "✖" ? VIOLATION_LINES_MAX : ROW_LINES_MAX;
-    const texts = wrap(this.#plain(textOf(row)), this.#width - this.#textAt, linesMax);
+    const texts = wrap(this.#plain(formatRow(row)), this.#width - this.#textAt, linesMax);
     return texts.map((text, i) => `${(i === 0 ? first : this.#lifelines("")).join("")}${text}`);
   }
 
@@ -158,7 +158,7 @@ const NODE = /(?<![A-Za-z0-9._-])([A-Za-z0-9._-]+)~([A-Za-z0-9_-]+)/;
 const NODES = new RegExp(NODE, "g");
 
 /** Equal texts in a row are counted, as in `durable ×3`. */
-function textOf({ texts, sends }: Row): string {
+function formatRow({ texts, sends }: Row): string {
   const parts: { readonly text: string; count: number }[] = [];
   const sent = sends.length === 0 ? [] : [`sends ${sends.map((number) => `#${number}`).join(" ")}`];
   for (const text of [...texts, ...sent]) {

@@ -23,7 +23,7 @@ export function isUsable(element) {
 }
 
 /** WebKit ends it with a line break after a block. */
-export const textOf = (element) => element.innerText.trimEnd();
+export const readText = (element) => element.innerText.trimEnd();
 
 function report(element, ...kinds) {
   for (const kind of kinds) element.dispatchEvent(new Event(kind, { bubbles: true }));

@@ -1,18 +1,19 @@
 /** What `vc access test` answers for a key, from the access file and the user's role in a space. */
-import type { Value } from "@vclock/protocol";
 import {
+  encodeRoles,
   faultOf,
+  findStanding,
   isSpaceState,
   isWeaker,
+  nameRole,
   type Need,
   roleNeeded,
   type SpaceKey,
   type Standing,
   standingKeys,
-  standingOf,
   textValue,
 } from "@vclock/protocol/internal";
-import type { Client, Version } from "@vclock/sdk";
+import type { Client } from "@vclock/sdk";
 import { type KeyPermission, may, type User } from "@vclock/server/access";
 import type { Ruling } from "@vclock/server/internal/issuers";
 
@@ -36,20 +37,9 @@ export async function readStanding(
   signal: AbortSignal,
 ): Promise<Standing> {
   const reads = await client.readMany(standingKeys(space, user), { signal });
-  return standingOf(space, user, (key) =>
-    asStored(reads.find((read) => read.key === key)?.versions),
+  return findStanding(space, user, (key) =>
+    encodeRoles(reads.find((read) => read.key === key)?.versions),
   );
-}
-
-/** The versions of a key of membership, in the form in which servers judge them. */
-export function asStored(
-  versions: readonly Version[] = [],
-): { readonly value: Value; readonly user: string | undefined }[] {
-  return versions.map((version) => {
-    const value = version.type === "value" ? version.value : undefined;
-    // Any value that is not a role counts as `none`.
-    return { value: textValue(typeof value === "string" ? value : "none"), user: version.user };
-  });
 }
 
 /** The permission in the access file that an action needs. */
@@ -74,16 +64,11 @@ export function allows(
   return needed === "owner" ? isOwner : !isWeaker(role, needed);
 }
 
-/** `owner`, or the role. It is `none` for a user who is not a member. */
-export function roleName({ role = "none", isOwner, hasSteppedDown }: Standing): string {
-  return isOwner && !hasSteppedDown ? "owner" : role;
-}
-
 export function describeStanding(user: string, { space: { space }, standing }: Membership): string {
   if (standing.isDeleted) return `${space} was deleted.`;
   if (standing.role === undefined) return `${user} is not a member of ${space}.`;
   if (standing.role === "none") return `${user} has left ${space}, or was removed.`;
-  return `${user} has the role ${roleName(standing)} in ${space}.`;
+  return `${user} has the role ${nameRole(standing)} in ${space}.`;
 }
 
 /** @returns `undefined` if no end user may do it */

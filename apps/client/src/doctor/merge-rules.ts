@@ -11,13 +11,13 @@ const finding = findingsOf("cluster");
 
 export function checkMergeRules(pages: readonly PageReport[]): Finding[] {
   const known = pages.filter(({ mergeRules }) => mergeRules !== undefined);
-  const groups = groupBy(known, ({ mergeRules }) => textOf(mergeRules));
+  const groups = groupBy(known, ({ mergeRules }) => formatRules(mergeRules));
   const [rules = "none"] = groups.keys();
   if (groups.size <= 1) {
     return rules === "none" ? [] : [finding.ok("merge-rules", `Merge rules: ${rules}`)];
   }
   const message = `The servers have different merge rules, so clients can read different values: ${groupsText(groups)}.`;
-  groups.delete(textOf(allRules(pages)));
+  groups.delete(formatRules(allRules(pages)));
   const hints = [...groups.values()]
     .flat()
     .map(
@@ -43,7 +43,7 @@ function allRules(pages: readonly PageReport[]): PageReport["mergeRules"] {
 }
 
 /** Formats merge rules as `PREFIX=RULE`, as the flags of `vc serve` take them. */
-function textOf(rules: PageReport["mergeRules"] = {}): string {
+function formatRules(rules: PageReport["mergeRules"] = {}): string {
   const flags = Object.entries(rules).map((rule) => shellWord(rule.join("=")));
   return list(flags.sort());
 }

@@ -28,12 +28,12 @@ export async function valueFrom(
 ): Promise<Data> {
   if (argument !== "-") return parse ? parseJsonValue(argument) : argument;
   const bytes = await readAll(stdin());
-  if (parse) return parseJsonValue(await textOf(bytes));
+  if (parse) return parseJsonValue(await decodeInput(bytes));
   return isUtf8(bytes) ? Buffer.from(bytes).toString() : bytes;
 }
 
 /** Editors also save JSON with a byte order mark or as UTF-16. */
-async function textOf(bytes: Uint8Array): Promise<string> {
+async function decodeInput(bytes: Uint8Array): Promise<string> {
   const { decodeFile, NotUtf8Error } = await import("@vclock/trace");
   try {
     return decodeFile(bytes);

@@ -180,8 +180,8 @@ export class MigrationRecord implements CounterRecord {
       version: 1,
       site: this.#site,
       until: this.#until.toJSON(),
-      copied: textOf(this.#copied),
-      written: textOf(this.#written),
+      copied: encodeDots(this.#copied),
+      written: encodeDots(this.#written),
       counters: [...this.#counters],
       prefixes: this.#prefixes,
       pid,
@@ -247,7 +247,7 @@ function entryDot({ node, counter }: Dot): Dot {
   return dot(node, entryOf(counter));
 }
 
-function textOf(dots: BitmappedVersionVector): string {
+function encodeDots(dots: BitmappedVersionVector): string {
   return Buffer.from(dots.toBytes()).toString("base64");
 }
 

@@ -1,11 +1,12 @@
 /** Who gains or loses access when the members of a space are recovered. */
 import {
   DELETED,
+  findStanding,
   INVITATIONS,
   memberOf,
-  type Role,
+  nameRole,
+  type ShownRole,
   spaceKeyOf,
-  standingOf,
   textValue,
 } from "@vclock/protocol/internal";
 
@@ -16,8 +17,8 @@ export type AccessChange = { readonly space: string } & (
   | {
       readonly type: "role";
       readonly user: string;
-      readonly from: Role | "owner";
-      readonly to: Role | "owner";
+      readonly from: ShownRole;
+      readonly to: ShownRole;
     }
   | { readonly type: "link"; readonly id: string; readonly works: boolean }
   | { readonly type: "lock"; readonly isLocked: boolean }
@@ -26,18 +27,13 @@ export type AccessChange = { readonly space: string } & (
 export function accessChanges({ name: space, keys }: Step): AccessChange[] {
   const owner = spaceKeyOf(space)?.owner ?? "";
   const byKey = new Map(keys.map((each) => [each.key, each]));
-  const roleOf = (user: string, side: (each: StepKey) => Versions): Role | "owner" => {
-    const { role, isOwner, isDeleted, hasSteppedDown } = standingOf(
-      { space, owner },
-      user,
-      (key) => {
-        const found = byKey.get(key);
-        const versions = found === undefined ? [] : side(found);
-        return versions.map(({ value }) => ({ value: textValue(isRoleText(value) ? value : "") }));
-      },
-    );
-    if (isDeleted) return "none";
-    return isOwner && !hasSteppedDown ? "owner" : (role ?? "none");
+  const roleOf = (user: string, side: (each: StepKey) => Versions): ShownRole => {
+    const standing = findStanding({ space, owner }, user, (key) => {
+      const found = byKey.get(key);
+      const versions = found === undefined ? [] : side(found);
+      return versions.map(({ value }) => ({ value: textValue(isRoleText(value) ? value : "") }));
+    });
+    return standing.isDeleted ? "none" : nameRole(standing);
   };
   const users = new Set([owner, ...keys.flatMap(({ key }) => memberOf(key) ?? [])]);
   const roles = [...users].flatMap((user): AccessChange[] => {

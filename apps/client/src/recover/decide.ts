@@ -52,7 +52,7 @@ const ANY_DOT = dot(nodeId("any"), 1);
 
 export function decide(unit: Unit<ComparedKey>, choices: Choices): Decision {
   const { kind, name } = unit;
-  const { differs, isExact } = standingOf(unit, choices);
+  const { differs, isExact } = compareUnit(unit, choices);
   const isLeft = differs === "created" && !choices.deletesNew;
   const goals = unit.keys.map((each) => (isLeft ? undefined : goalOf(each, kind, isExact)));
   const changes = unit.keys.map(({ key, live }, at) => {
@@ -76,7 +76,7 @@ interface Standing {
   readonly isExact: boolean;
 }
 
-function standingOf(unit: Unit<ComparedKey>, { deletesNew }: Choices): Standing {
+function compareUnit(unit: Unit<ComparedKey>, { deletesNew }: Choices): Standing {
   const { kind, keys, isSaved } = unit;
   if (kind === "members") return { differs: isSaved ? "changed" : "created", isExact: true };
   if (kind === "record") {

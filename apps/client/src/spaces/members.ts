@@ -1,24 +1,22 @@
 /** Reads the members and the links of a space, as servers judge them. */
 import {
+  canLoseLinks,
   ceilingKey,
   ceilingOf,
   DELETED,
+  encodeRoles,
   INVITATIONS,
   isFields,
-  isMemberName,
   latestFirst,
-  memberOf,
+  listMembers,
   MEMBERS,
   profileKey,
   type SpaceKey,
-  standingOf,
   STEPPED_DOWN,
   valueOfVersion,
   weakestRole,
 } from "@vclock/protocol/internal";
 import type { Client, Version } from "@vclock/sdk";
-
-import { asStored, roleName } from "../access/verdict.js";
 
 const ORDER = ["owner", "admin", "writer", "reader", "none"];
 
@@ -49,8 +47,7 @@ export class Members {
   private constructor(space: Space, stored: Map<string, readonly Version[]>) {
     this.#space = space;
     this.#stored = stored;
-    // Roles are shown as without the lock, because an operator can lift it.
-    this.isLocked = stored.delete(space.space + DELETED);
+    this.isLocked = stored.has(space.space + DELETED);
     this.hasSteppedDown = stored.has(space.space + STEPPED_DOWN);
   }
 
@@ -64,12 +61,8 @@ export class Members {
 
   /** The strongest roles come first. */
   list(): Member[] {
-    const named = [...this.#stored.keys()].flatMap((key) => memberOf(key) ?? []);
-    const members = [...new Set([this.#space.owner, ...named])].map((user) => ({
-      user,
-      role: roleName(standingOf(this.#space, user, this.#versionsOf)),
-      name: this.#nameOf(user),
-    }));
+    const roles = listMembers(this.#space, this.#stored.keys(), this.#versionsOf);
+    const members = [...roles].map(([user, role]) => ({ user, role, name: this.#nameOf(user) }));
     return members.sort((a, b) => ORDER.indexOf(a.role) - ORDER.indexOf(b.role));
   }
 
@@ -78,7 +71,7 @@ export class Members {
     const links: Link[] = [];
     const prefix = this.#space.space + INVITATIONS;
     for await (const { key, versions } of client.entries(prefix, { signal })) {
-      const role = weakestRole(asStored(versions)) ?? "none";
+      const role = weakestRole(encodeRoles(versions)) ?? "none";
       const valid = await Promise.all(
         versions.map(({ user }) => this.#mayInvite(client, signal, user)),
       );
@@ -92,7 +85,7 @@ export class Members {
 
   async #mayInvite(client: Client, signal: AbortSignal, user = ""): Promise<boolean> {
     const { space, owner } = this.#space;
-    if (!isMemberName(user) || (user === owner && !this.hasSteppedDown)) return true;
+    if (!canLoseLinks(user, owner, this.hasSteppedDown)) return true;
     // A listing of the members leaves out their ceilings.
     const key = ceilingKey(space, user);
     if (!this.#stored.has(key))
@@ -106,5 +99,5 @@ export class Members {
     return isFields(profile) && typeof profile["name"] === "string" ? profile["name"] : null;
   }
 
-  readonly #versionsOf = (key: string) => asStored(this.#stored.get(key));
+  readonly #versionsOf = (key: string) => encodeRoles(this.#stored.get(key));
 }

@@ -3,7 +3,7 @@ import type { Version } from "../api/types.js";
 import { Head } from "../ui/controls.js";
 import { ServerName, serverOf } from "../ui/hosts.js";
 import { showShort } from "../values/show.js";
-import { allVersions, type Held, isSplit, type Standing, standingOf } from "./model.js";
+import { allVersions, classifyVersion, type Held, isSplit, type Standing } from "./model.js";
 
 const STANDINGS: Readonly<Record<Standing, string>> = {
   live: "has\u00A0it",
@@ -69,7 +69,7 @@ function HeldRow({ version, held }: { version: Version; held: readonly Held[] })
       </th>
       <td class="mono">{showShort(version.value, 32)}</td>
       {held.map((each) => {
-        const standing = standingOf(version, each.reading);
+        const standing = classifyVersion(version, each.reading);
         return (
           <td key={each.server} class={standing === "live" ? "" : "faint"}>
             {STANDINGS[standing]}

@@ -18,7 +18,7 @@ export interface Held {
   readonly reading: Reading | undefined;
 }
 
-export function standingOf(
+export function classifyVersion(
   { node, counter, dot }: Version,
   reading: Reading | undefined,
 ): Standing {
@@ -57,8 +57,8 @@ export function hasChanged(seen: Reading, latest: Reading): boolean {
     seen.versions.some((before) => before.dot === dot && before.value.base64 !== value.base64);
   return (
     latest.versions.some(
-      (version) => standingOf(version, seen) === "missing" || isOther(version),
-    ) || seen.versions.some((version) => standingOf(version, latest) === "superseded")
+      (version) => classifyVersion(version, seen) === "missing" || isOther(version),
+    ) || seen.versions.some((version) => classifyVersion(version, latest) === "superseded")
   );
 }
 

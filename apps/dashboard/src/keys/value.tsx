@@ -22,7 +22,7 @@ export function ValueTools({
     download(fileNameOf(name, value), "application/octet-stream", contentOf(value));
   return (
     <>
-      <CopyButton of={of} text={() => textOf(value)} />
+      <CopyButton of={of} text={() => formatForClipboard(value)} />
       <Button look="low" onClick={save}>
         Save as file<span class="hidden"> {of}</span>
       </Button>
@@ -31,7 +31,7 @@ export function ValueTools({
 }
 
 /** Bytes that are not text are copied in hexadecimal. */
-function textOf(value: RawValue): string {
+function formatForClipboard(value: RawValue): string {
   const content = contentOf(value);
   return typeof content === "string" ? content : (toPlainText(content) ?? toHex(content));
 }

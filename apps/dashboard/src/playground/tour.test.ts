@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import type { Cluster, PlaygroundState, Reading } from "../api/types.js";
-import { type Held, standingOf } from "../keys/model.js";
+import { classifyVersion, type Held } from "../keys/model.js";
 import { isInConflict, nextStep, rolesOf, type Scene, signatureOf, STEPS } from "./tour.js";
 
 const cluster = {
@@ -82,7 +82,7 @@ describe("the tour", () => {
   });
 });
 
-describe("standingOf", () => {
+describe("classifyVersion", () => {
   const [version] = holds("s1", ["a:2"], {}).reading?.versions ?? [];
   it.each<[Held, string]>([
     [holds("s2", ["a:2"], { a: 2 }), "live"],
@@ -90,6 +90,6 @@ describe("standingOf", () => {
     [holds("s2", [], { a: 1 }), "missing"],
     [{ server: "s2", reading: undefined }, "unknown"],
   ])("%j", (held, standing) => {
-    expect(version && standingOf(version, held.reading)).toBe(standing);
+    expect(version && classifyVersion(version, held.reading)).toBe(standing);
   });
 });

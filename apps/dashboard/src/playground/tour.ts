@@ -3,7 +3,7 @@
  * cluster shows it, and all steps before it are done.
  */
 import type { Cluster, PlaygroundState, Reading } from "../api/types.js";
-import { allVersions, type Held, isSplit, standingOf } from "../keys/model.js";
+import { allVersions, classifyVersion, type Held, isSplit } from "../keys/model.js";
 
 /** The key that the tour writes. */
 export const TOUR_KEY = "color";
@@ -123,6 +123,6 @@ function isIsolated({ cuts }: PlaygroundState, { members }: Cluster, away: strin
 function areConcurrent(held: readonly Held[], home: string, away: string): boolean {
   const [a, b] = [home, away].map((name) => held.find(({ server }) => server === name)?.reading);
   const lacks = (one?: Reading, other?: Reading) =>
-    one?.versions.some((version) => standingOf(version, other) === "missing") === true;
+    one?.versions.some((version) => classifyVersion(version, other) === "missing") === true;
   return lacks(a, b) && lacks(b, a);
 }

@@ -13,12 +13,12 @@ export interface Documents {
 /** @returns `undefined` if one of them is neither data nor a text */
 export function documentsOf(values: readonly RawValue[]): Documents | undefined {
   const stored = values.map(dataOf);
-  const data = stored.map((data, i) => data ?? textOf(values[i]));
+  const data = stored.map((data, i) => data ?? decodePlainText(values[i]));
   return data.every((each) => each !== undefined)
     ? { data, areBytes: stored.every((data) => data === undefined) }
     : undefined;
 }
 
-function textOf(value: RawValue | undefined): string | undefined {
+function decodePlainText(value: RawValue | undefined): string | undefined {
   return value?.tag === 0 ? toPlainText(fromBase64(value.base64)) : undefined;
 }

@@ -145,7 +145,7 @@ class Merger {
   /** One of them stays. */
   choose(values: readonly Owned[], path: string): Build {
     const live = values.filter(isLive);
-    const at = this.#ask(path, live, textOf);
+    const at = this.#ask(path, live, formatBriefly);
     return (pickOf) => live[pickOf(at)]?.data;
   }
 
@@ -213,7 +213,7 @@ class Merger {
     const lists = arrays.map(({ data, owners }) =>
       (data as readonly Data[]).map((item): Item => ({ key: keyOf(item), data: item, owners })),
     );
-    return this.#sequence(lists, arrays, path, textOf);
+    return this.#sequence(lists, arrays, path, formatBriefly);
   }
 
   /**
@@ -368,7 +368,7 @@ function keyOf(data: Data): string {
 
 const TEXT_MAX = 300;
 
-function textOf(data: Data): string {
+function formatBriefly(data: Data): string {
   const text = writeData(data).replaceAll(/\n\s*/g, " ");
   return text.length > TEXT_MAX ? `${text.slice(0, TEXT_MAX)}…` : text;
 }

@@ -32,7 +32,7 @@ function stream(...texts: readonly string[]): Buffer {
 }
 
 /** The text of a frame, which must be whole. */
-function textOf(frame: Uint8Array): string {
+function decodeFrame(frame: Uint8Array): string {
   const buffer = Buffer.from(frame);
   expect(buffer.readUInt32BE(0)).toBe(buffer.length - 4);
   return buffer.toString("utf8", 4);
@@ -53,7 +53,7 @@ function bench(faults: Partial<FrameFaults>, draws: readonly number[] = [0]): Be
   const random = { fraction: () => draws[drawn++ % draws.length] ?? 0 };
   const tally = frameTally();
   let current = { ...NO_FRAME_FAULTS, ...faults };
-  const emit = (frame: Uint8Array): void => void out.push(textOf(frame));
+  const emit = (frame: Uint8Array): void => void out.push(decodeFrame(frame));
   const filter = new FrameFilter(emit, { random, tally }, () => current);
   // The first frame always passes.
   filter.push(stream("hello"), false);

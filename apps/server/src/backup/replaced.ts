@@ -58,7 +58,7 @@ export async function readRequired(paths: readonly string[]): Promise<Replaced[]
  */
 export async function readLatest(path: string): Promise<Replaced> {
   const present = await readMarked(path);
-  const older = await textOf(followLink(path) + REPLACING);
+  const older = await readText(followLink(path) + REPLACING);
   if (!hasNoData(present) || older === undefined) return present;
   // Each attempt can have set aside an empty directory of the attempt before.
   for (const aside of (await listSetAside(path)).toReversed()) {
@@ -82,12 +82,12 @@ export async function finishReplacing(path: string): Promise<void> {
 }
 
 async function readMarked(path: string): Promise<Replaced> {
-  const restored = await textOf(join(path, RESTORED));
+  const restored = await readText(join(path, RESTORED));
   const wasReset = restored !== undefined && restored !== MEMBERS_KEPT;
   return { ...(await readReplaced(path)), wasReset };
 }
 
-function textOf(file: string): Promise<string | undefined> {
+function readText(file: string): Promise<string | undefined> {
   return readFile(file, "utf8").catch(() => undefined);
 }
 

@@ -4,7 +4,7 @@
  * @see SPEC.md R-23
  */
 import type { KeyChange } from "@vclock/protocol";
-import { ceilingKey, MEMBERS, STEPPED_DOWN, textValue } from "@vclock/protocol/internal";
+import { ceilingKey, MEMBERS, nameRole, STEPPED_DOWN, textValue } from "@vclock/protocol/internal";
 import { type Ask, Operations } from "./operations.js";
 import { membersOf, TERMS, type UserSpace } from "./user-spaces.js";
 
@@ -29,13 +29,13 @@ export async function removeMember(
 /** Whether the members of a space would be left without an admin. */
 export function needsHeir(found: UserSpace): boolean {
   const members = membersOf(found);
-  return members.length > 0 && members.every(([, role]) => role !== "admin");
+  return members.length > 0 && members.every(([, role]) => role !== "admin" && role !== "owner");
 }
 
 function changesToRemove(found: UserSpace, user: string, heir: string | undefined): KeyChange[] {
-  const { space, owner, standing } = found;
+  const { space, standing } = found;
   const members = membersOf(found);
-  const isStepDown = owner === user && !standing.hasSteppedDown;
+  const isStepDown = nameRole(standing) === "owner";
   if (isStepDown && members.length === 0) return [];
   const admin = members.find(([, role]) => role === "admin")?.[0];
   const changes: KeyChange[] = [];

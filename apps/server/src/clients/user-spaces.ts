@@ -6,15 +6,15 @@ import type { Version } from "@vclock/protocol";
 import {
   ceilingKey,
   DELETED,
+  findStanding,
   INVITATIONS,
-  memberOf,
+  listMembers,
   MEMBERS,
   pastPrefix,
-  type Role,
+  type ShownRole,
   type SpaceKey,
   spaceKeyOf,
   type Standing,
-  standingOf,
 } from "@vclock/protocol/internal";
 import type { AccessList } from "../access/access-list.js";
 import type { Ask } from "./operations.js";
@@ -28,7 +28,7 @@ export interface UserSpace extends Pick<SpaceKey, "space" | "owner"> {
   readonly standing: Standing;
   readonly isLocked: boolean;
   /** All other users with a role, `none` included, and the creator. */
-  readonly others: ReadonlyMap<string, Role>;
+  readonly others: ReadonlyMap<string, ShownRole>;
   /** The keys of the invitations that the user has made. */
   readonly links: readonly string[];
 }
@@ -60,22 +60,13 @@ export async function spacesOf(ask: Ask, stem: string, user: string): Promise<Us
 }
 
 /** The other users who have a role now. */
-export function membersOf({ others }: UserSpace): [user: string, role: Role][] {
+export function membersOf({ others }: UserSpace): [user: string, role: ShownRole][] {
   return [...others].filter(([, role]) => role !== "none");
 }
 
 /** The setting `spaces` of a user's issuer. */
 export function stemOf(list: AccessList | undefined, user: string): string | undefined {
   return list?.issuerOf(user)?.spaces;
-}
-
-export function isOwner({ owner, standing }: UserSpace, user: string): boolean {
-  return owner === user && !standing.hasSteppedDown;
-}
-
-/** @param user the one whose spaces were asked for */
-export function roleOf(found: UserSpace, user: string): Role | "owner" {
-  return isOwner(found, user) ? "owner" : (found.standing.role ?? "none");
 }
 
 export async function entriesOf(ask: Ask, prefix: string): Promise<Entry[]> {
@@ -122,13 +113,13 @@ async function readSpace(ask: Ask, key: SpaceKey, user: string): Promise<UserSpa
   const entries = await entriesOf(ask, space + MEMBERS);
   const stored = new Map(entries.map((each) => [each.key, each.versions]));
   const isLocked = stored.delete(space + DELETED);
-  const standing = (name: string): Standing => standingOf(key, name, (of) => stored.get(of) ?? []);
-  const names = new Set([owner, ...entries.flatMap((each) => memberOf(each.key) ?? [])]);
-  names.delete(user);
-  const others = new Map([...names].map((name) => [name, standing(name).role ?? "none"]));
+  const versionsOf = (name: string): readonly Version[] => stored.get(name) ?? [];
+  const standing = findStanding(key, user, versionsOf);
+  const others = listMembers(key, stored.keys(), versionsOf);
+  others.delete(user);
   // An invitation from before stamps names no user. It may be the creator's.
   const isTheirs = (version: Version): boolean => (version.user ?? owner) === user;
   const invitations = await entriesOf(ask, space + INVITATIONS);
   const links = invitations.flatMap((each) => (each.versions.some(isTheirs) ? each.key : []));
-  return { space, owner, standing: standing(user), isLocked, others, links };
+  return { space, owner, standing, isLocked, others, links };
 }

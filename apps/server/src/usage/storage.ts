@@ -6,7 +6,7 @@
  * @see SPEC.md R-22
  */
 import { setImmediate } from "node:timers/promises";
-import { hasPrefix, spaceKeyOf } from "@vclock/protocol/internal";
+import { hasPrefix, nameRole, spaceKeyOf } from "@vclock/protocol/internal";
 import type { AccessList } from "../access/access-list.js";
 import { prefixesOwnedBy } from "../access/owned.js";
 import { claimIn, textBeforePlaceholder } from "../access/subject.js";
@@ -14,7 +14,7 @@ import { outermost } from "../access/user.js";
 import { lastKey } from "../access/visible.js";
 import { receiptKeysOf } from "../clients/erase.js";
 import type { Ask } from "../clients/operations.js";
-import { pagesOf, roleOf, spacesOf, stemOf, TERMS } from "../clients/user-spaces.js";
+import { pagesOf, spacesOf, stemOf, TERMS } from "../clients/user-spaces.js";
 import type { Others } from "./largest.js";
 import { chargeOfVersion, type Place, Tally } from "./tally.js";
 
@@ -114,7 +114,10 @@ async function rolesOf(
   const stem = stemOf(list, user);
   const spaces = stem === undefined ? [] : await spacesOf(ask, stem, user);
   return new Map(
-    spaces.map((found) => [found.space, { role: roleOf(found, user), isLocked: found.isLocked }]),
+    spaces.map((found) => [
+      found.space,
+      { role: nameRole(found.standing), isLocked: found.isLocked },
+    ]),
   );
 }
 

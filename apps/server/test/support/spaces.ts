@@ -20,7 +20,7 @@ export const invitation = (secret: string) =>
   `${SPACE}invitations/${createHash("sha256").update(secret).digest("hex")}`;
 export const query = encodeURIComponent;
 
-export const textOf = (text: string) => ({ tag: ValueTag.msgpack, bytes: packValue(text) });
+export const encodeText = (text: string) => ({ tag: ValueTag.msgpack, bytes: packValue(text) });
 
 export const ask = (client: TestClient, request: Parameters<TestClient["post"]>[0]) =>
   client.reply(
@@ -28,7 +28,7 @@ export const ask = (client: TestClient, request: Parameters<TestClient["post"]>[
     PATIENT.timeout,
   );
 export const set = (client: TestClient, key: string, text: string, more = {}) =>
-  ask(client, { type: "update", key, value: textOf(text), ...more });
+  ask(client, { type: "update", key, value: encodeText(text), ...more });
 export const texts = async (client: TestClient, key: string) =>
   ((await client.read(key)) as ReadReply).versions.map(({ value }) => unpackValue(value.bytes));
 

@@ -6,7 +6,7 @@ import { readClock, writeClock } from "./codec.js";
 import { addEvent } from "./event.js";
 import { isNothing, NOTHING, splitId, sumIds, WHOLE } from "./id.js";
 import { compareSteps, constant, equalSteps, joinSteps, type Steps } from "./steps.js";
-import { readText, textOf, writeText } from "./text.js";
+import { formatTree, readText, writeText } from "./text.js";
 import {
   eventTreeOf,
   idTreeOf,
@@ -138,7 +138,7 @@ export class IntervalTreeClock {
   event(): IntervalTreeClock {
     if (this.isAnonymous) throw new AnonymousClockError();
     const events = addEvent(this.owned, this.events);
-    if (events === undefined) throw new CounterOverflowError(textOf(this.idTree));
+    if (events === undefined) throw new CounterOverflowError(formatTree(this.idTree));
     return new IntervalTreeClock(this.owned, events);
   }
 

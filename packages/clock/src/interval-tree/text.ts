@@ -14,11 +14,11 @@ type Nested = number | readonly Nested[];
 
 /** `((1, 0), (0, 1, 0))`. O(n). */
 export function writeText(id: Steps, event: Steps): string {
-  return `(${textOf(idTreeOf(id))}, ${textOf(eventTreeOf(event))})`;
+  return `(${formatTree(idTreeOf(id))}, ${formatTree(eventTreeOf(event))})`;
 }
 
 /** A tree in the notation of the paper. O(n), without recursion. */
-export function textOf(root: Nested): string {
+export function formatTree(root: Nested): string {
   const pieces: string[] = [];
   const ahead: (string | Nested)[] = [root];
   while (ahead.length > 0) {

@@ -3,12 +3,12 @@
  * slot and one request for changes.
  */
 import {
+  findStanding,
   isMemberName,
   MEMBERS,
   PRESENCE_BYTES_MAX,
   type SpaceKey,
   spaceKeyOf,
-  standingOf,
 } from "@vclock/protocol/internal";
 import { TooLargeError } from "@vclock/sdk";
 import type { Local } from "../api.js";
@@ -189,7 +189,7 @@ export class Room {
   #show({ online, error }: Effects): void {
     const space = spaceKeyOf(this.#space) as SpaceKey;
     const isRemoved = (user: string): boolean =>
-      standingOf(space, user, (key) => this.#foundation.peek(key)).role === "none";
+      findStanding(space, user, (key) => this.#foundation.peek(key)).role === "none";
     const members = online.filter(({ user }) => !isRemoved(user));
     const lacksName = this.#local.status.online && !isMemberName(this.#foundation.user ?? "");
     const failure = error ?? (lacksName && this.#states.size > 0 ? NO_NAME : undefined);

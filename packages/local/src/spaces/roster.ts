@@ -1,12 +1,15 @@
 /** Who is in a space, according to the keys that the copy shows now. */
 import {
+  findStanding,
+  listMembers,
   memberOf,
   MEMBERS,
+  nameRole,
   profileOf,
   roleIn,
+  type ShownRole,
   type SpaceKey,
   type Standing,
-  standingOf,
 } from "@vclock/protocol/internal";
 import { profileIn, type Foundation } from "../foundation/index.js";
 import type { MemberRole, Profile, Space } from "./api.js";
@@ -31,26 +34,26 @@ export class Roster {
 
   /** An owner can still read a deleted space, but it is over for them too. */
   state(): Space["state"] {
-    if (this.standingOf(this.user).isDeleted) return "denied";
+    if (this.findStanding(this.user).isDeleted) return "denied";
     return this.#parts.local.prefixes.get(this.key.space) ?? "loading";
   }
 
-  standingOf(user: string): Standing {
-    return standingOf(this.key, user, (key) => this.#foundation.peek(key));
+  findStanding(user: string): Standing {
+    return findStanding(this.key, user, (key) => this.#foundation.peek(key));
   }
 
   roleOf(user: string): Space["role"] {
-    const { role, isOwner, isDeleted, hasSteppedDown } = this.standingOf(user);
-    if (isDeleted || role === "none") return undefined;
-    if (hasSteppedDown || !isOwner) return role;
-    return user === this.user && this.#isShutOut() ? undefined : "owner";
+    const standing = this.findStanding(user);
+    return standing.isDeleted ? undefined : this.#show(user, nameRole(standing));
   }
 
   members(): Space["members"] {
     const members = new Map<string, MemberRole | "owner">();
-    for (const user of [this.key.owner, ...this.#named()]) {
-      const role = this.roleOf(user);
-      if (role !== undefined) members.set(user, role);
+    if (this.findStanding(this.user).isDeleted) return members;
+    const all = listMembers(this.key, this.keys, (key) => this.#foundation.peek(key));
+    for (const [user, role] of all) {
+      const shown = this.#show(user, role);
+      if (shown !== undefined) members.set(user, shown);
     }
     return members;
   }
@@ -71,6 +74,12 @@ export class Roster {
         .unconfirmed(this.key.space + MEMBERS + user)
         .some(({ value }) => value !== undefined && roleIn(value) === "none");
     return this.#named().filter((user) => isBeingRemoved(user) && !this.roleOf(user));
+  }
+
+  /** An app does not see the users who have left or were removed. */
+  #show(user: string, role: ShownRole): Space["role"] {
+    const isFormerOwner = role === "owner" && user === this.user && this.#isShutOut();
+    return role === "none" || isFormerOwner ? undefined : role;
   }
 
   /** A denial has taken the key of the step-down with it, or the copy has never had that key. */

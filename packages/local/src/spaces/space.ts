@@ -48,7 +48,7 @@ export class SpaceNow implements Space {
     this.prefix = roster.key.space;
     this.filesPrefix = filesPrefix(this.prefix);
     this.owner = roster.key.owner;
-    this.hasSteppedDown = roster.standingOf(this.owner).hasSteppedDown;
+    this.hasSteppedDown = roster.findStanding(this.owner).hasSteppedDown;
     this.state = roster.state();
     this.members = roster.members();
     this.role = this.members.get(roster.user);
@@ -138,7 +138,7 @@ export class SpaceNow implements Space {
 
   async delete(): Promise<void> {
     const { user } = this.#roster;
-    const { isOwner, hasSteppedDown } = this.#roster.standingOf(user);
+    const { isOwner, hasSteppedDown } = this.#roster.findStanding(user);
     if (!isOwner || !this.#role) throw this.#denial(hasSteppedDown ? "the admins" : "the owner");
     await this.#parts.unlist(this.prefix, [
       [this.prefix + DELETED, user],
@@ -165,7 +165,7 @@ export class SpaceNow implements Space {
       throw new BadRequestError("The role of the owner cannot be changed");
     this.#demandAdmin();
     // Reject an unknown name: after a typo, the intended member would keep access.
-    const isUnknown = role === "none" && roster.standingOf(user).role === undefined;
+    const isUnknown = role === "none" && roster.findStanding(user).role === undefined;
     if (isUnknown && !(await isLostMember(this.#parts.foundation, this.prefix, user)))
       throw new BadRequestError(`${user} is not a member of ${this.prefix}`);
     if (user === roster.user && role !== "admin") this.#keepAnAdmin();

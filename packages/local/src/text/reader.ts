@@ -3,7 +3,7 @@
  * paragraphs an id, adds a paragraph after a final heading, and marks addresses as links. The
  * servers would reject that from a reader, who would then have a rejected change without typing.
  */
-import { MEMBERS, spaceKeyOf, standingOf } from "@vclock/protocol/internal";
+import { findStanding, MEMBERS, spaceKeyOf } from "@vclock/protocol/internal";
 import * as Y from "yjs";
 import type { Foundation } from "../foundation/index.js";
 
@@ -33,7 +33,7 @@ function roleAt(foundation: Foundation, prefix: string): string {
   const { user } = foundation;
   const space = spaceKeyOf(prefix);
   if (user === undefined || space === undefined) return "none";
-  return standingOf(space, user, (key) => foundation.peek(key)).role ?? "none";
+  return findStanding(space, user, (key) => foundation.peek(key)).role ?? "none";
 }
 
 /**

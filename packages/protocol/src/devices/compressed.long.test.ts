@@ -142,10 +142,10 @@ describe("a device", () => {
   });
 
   it("survives fuzzing of the frame, and of the columns in it", async () => {
-    const textOf = (given: Uint8Array): string => Buffer.from(given).toString("latin1");
+    const decodeLatin1 = (given: Uint8Array): string => Buffer.from(given).toString("latin1");
     const options = { errors: [ProtocolError], fragments: ["\x91", "\xdd\xff\xff\xff\xff"] };
     const samples = [stored(), [size, deflateRawSync(bytes)] as const].map((each) =>
-      textOf(bodyOf([each])),
+      decodeLatin1(bodyOf([each])),
     );
     await fuzz((text) => decodeDeviceReply(Buffer.from(text, "latin1"), inflate), {
       ...options,
@@ -153,6 +153,6 @@ describe("a device", () => {
     });
     const decode = (text: string): unknown =>
       decodeDeviceReply(bodyOf([[text.length, Buffer.from(text, "latin1")]]), inflate);
-    await fuzz(decode, { ...options, samples: [textOf(bytes)] });
+    await fuzz(decode, { ...options, samples: [decodeLatin1(bytes)] });
   });
 });

@@ -28,12 +28,12 @@ export interface Standing {
   readonly hasSteppedDown: boolean;
 }
 
-/** The keys that {@link standingOf} reads. */
+/** The keys that {@link findStanding} reads. */
 export function standingKeys({ space }: Pick<SpaceKey, "space">, user: string): string[] {
   return [space + MEMBERS + user, space + DELETED, space + STEPPED_DOWN];
 }
 
-export function standingOf(
+export function findStanding(
   { space, owner }: Pick<SpaceKey, "space" | "owner">,
   user: string,
   versionsOf: (key: string) => readonly Valued[],

@@ -4,13 +4,13 @@ import { describe, expect, it } from "vitest";
 import { groupOf, readAll, readOf, updateOf } from "../../test/support/changes.js";
 import { Cluster } from "../../test/support/cluster.js";
 import { StoreReadError } from "../errors.js";
-import { textOf, valueOf } from "../../test/support/values.js";
+import { decodeText, valueOf } from "../../test/support/values.js";
 import type { Flight } from "../../test/support/world.js";
 
 function textsOf(cluster: Cluster, server: string, keys: string[]): string[] {
   const { versions, others = [] } = readAll(cluster, server, keys);
   return [versions, ...others.map((other) => other.versions)].map((each) =>
-    each.map(({ value }) => textOf(value)).join("|"),
+    each.map(({ value }) => decodeText(value)).join("|"),
   );
 }
 
@@ -102,7 +102,7 @@ describe("several changes in one request", () => {
     cluster.world.settle();
     const reply = cluster.answered(client, "writeReply");
     expect(reply).toMatchObject({ siblings: 0, versions: [] });
-    expect(reply.others?.[0]?.versions?.map(({ value }) => textOf(value))).toEqual(["2"]);
+    expect(reply.others?.[0]?.versions?.map(({ value }) => decodeText(value))).toEqual(["2"]);
     expect(textsOf(cluster, "s1", ["a", "b"])).toEqual(["", "2"]);
   });
 
@@ -148,7 +148,7 @@ it("a page has the keys with a prefix, and their values from one cut", () => {
     return cluster.answered(client, "readReply");
   };
   const keysOf = ({ others = [], after }: ReadReply): unknown => {
-    return [others.map(({ key, versions }) => [key, textOf(versions[0]!.value)]), after];
+    return [others.map(({ key, versions }) => [key, decodeText(versions[0]!.value)]), after];
   };
   expect(keysOf(pageAfter(undefined))).toEqual([
     [

@@ -2,7 +2,7 @@
 import { CausalContext, formatDot, nodeId, VersionVector } from "@vclock/clock";
 import { describe, expect, it } from "vitest";
 import { Cluster } from "../../test/support/cluster.js";
-import { textOf, valueOf } from "../../test/support/values.js";
+import { decodeText, valueOf } from "../../test/support/values.js";
 
 describe("an update supersedes what its context covers (R-1)", () => {
   it("without a context: what the answering server holds", () => {
@@ -161,7 +161,7 @@ describe("the answer to an update (R-1)", () => {
     const node = cluster.world.node("s1");
     expect(reply.dot && formatDot(reply.dot)).toBe(`${node}:1`);
     expect(reply.context.toString()).toBe(`{${node}: 1}`);
-    expect(reply.versions?.map(({ value }) => textOf(value))).toEqual(["v"]);
+    expect(reply.versions?.map(({ value }) => decodeText(value))).toEqual(["v"]);
   });
 
   it("comes only when the batch is durable, and a refused batch is answered store-full", () => {

@@ -2,7 +2,7 @@
 import { describe, expect, it, vi } from "vitest";
 import { additionOf, numbers, readAll, updateOf } from "../../test/support/changes.js";
 import { Cluster } from "../../test/support/cluster.js";
-import { textOf } from "../../test/support/values.js";
+import { decodeText } from "../../test/support/values.js";
 import { inspect, inspectContainer } from "../inspect.js";
 import { view } from "../values/view.js";
 
@@ -16,7 +16,7 @@ function write(cluster: Cluster, server: string, key: string, ttlMs = TTL_MS): v
 
 /** The values on a server's disk: a read would hide those that have expired. */
 function stored({ world }: Cluster, server: string, key: string): string[] {
-  return view(inspectContainer(world.disk(server), key), 0).map(({ value }) => textOf(value));
+  return view(inspectContainer(world.disk(server), key), 0).map(({ value }) => decodeText(value));
 }
 
 /** In steps in which no server seems silent. */

@@ -9,7 +9,7 @@ import { Table, textKey } from "./layout/keyspace.js";
 import type { Identity } from "./layout/records.js";
 import { State } from "./state.js";
 import { TestDisk } from "../../test/support/test-disk.js";
-import { textOf, valueOf } from "../../test/support/values.js";
+import { decodeText, valueOf } from "../../test/support/values.js";
 
 const a = nodeId("a~00000001");
 const b = nodeId("b~00000001");
@@ -33,7 +33,7 @@ function put(state: State, key: string, ...versions: Version[]): void {
 }
 
 function texts(versions: readonly Version[]): string[] {
-  return versions.map(({ value }) => textOf(value));
+  return versions.map(({ value }) => decodeText(value));
 }
 
 /** What a read shows, and what the next change is made to. */

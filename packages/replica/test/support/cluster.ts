@@ -12,7 +12,7 @@ import type {
   WriteReply,
 } from "@vclock/protocol";
 import type { Tuning } from "../../src/config.js";
-import { textOf, valueOf } from "./values.js";
+import { decodeText, valueOf } from "./values.js";
 import { World } from "./world.js";
 
 interface Options {
@@ -120,7 +120,7 @@ export class Cluster {
   }
 
   values(server: string, key: string): string[] {
-    return this.read(server, key).versions.map(({ value }) => textOf(value));
+    return this.read(server, key).versions.map(({ value }) => decodeText(value));
   }
 
   /** Cuts every connection of the servers to the others. */

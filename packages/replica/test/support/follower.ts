@@ -4,7 +4,7 @@
 import { VersionVector } from "@vclock/clock";
 import type { ChangesReply, ChangesRequest, ClientReply, Device } from "@vclock/protocol";
 import type { Cluster } from "./cluster.js";
-import { textOf } from "./values.js";
+import { decodeText } from "./values.js";
 
 /** What a request says unless a test says otherwise. */
 export function changesRequest(more: Partial<ChangesRequest> = {}): ChangesRequest {
@@ -57,7 +57,7 @@ export class Follower {
       else
         this.copy.set(
           key,
-          versions.map(({ value }) => textOf(value)),
+          versions.map(({ value }) => decodeText(value)),
         );
     }
     this.since = reply.next;

@@ -28,7 +28,7 @@ import type { Batch } from "../../src/store.js";
 import { readOf } from "./changes.js";
 import { expectType } from "./cluster.js";
 import { TestDisk } from "./test-disk.js";
-import { textOf } from "./values.js";
+import { decodeText } from "./values.js";
 
 type Publish = Extract<LogCommand, { type: "publish" }>;
 
@@ -329,7 +329,7 @@ export class Sites {
   /** The values of a key, as a worker shows them at a level. */
   values(name: string, key: string, consistency: Consistency = "quorum"): string[] {
     const request = { ...readOf([key]), others: undefined, consistency };
-    return this.ask(name, request, "readReply").versions.map(({ value }) => textOf(value));
+    return this.ask(name, request, "readReply").versions.map(({ value }) => decodeText(value));
   }
 
   /** The numbers that a worker shows for a counter. */

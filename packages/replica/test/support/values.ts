@@ -1,7 +1,7 @@
 import type { Value } from "@vclock/protocol";
 
 /** A value that a test can read. */
-export function textOf(value: Value): string {
+export function decodeText(value: Value): string {
   return String.fromCharCode(...value.bytes);
 }
 

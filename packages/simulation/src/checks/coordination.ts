@@ -3,7 +3,7 @@ import { CausalContext, compareDots, type Dot, formatDot } from "@vclock/clock";
 import type { ReplicaEvent } from "@vclock/replica";
 import { interpret } from "@vclock/replica/inspect";
 import { timeOf } from "@vclock/replica/internal";
-import { textOf } from "../cluster/describe.js";
+import { formatValue } from "../cluster/describe.js";
 import type { Instance } from "../cluster/instance.js";
 import { COUNTER, LEASE } from "../cluster/requests.js";
 import type { KnownOperation } from "../model/causal-model.js";
@@ -38,7 +38,7 @@ export function checkCoordinated(
   const demanded = list(model.superseded(key, deps, context));
   if (given !== demanded)
     throw new Violation("R-1", `${at}, which supersedes ${given} of ${key} instead of ${demanded}`);
-  const value = event.value === undefined ? undefined : textOf(event.value);
+  const value = event.value === undefined ? undefined : formatValue(event.value);
   if (key === COUNTER && event.value !== undefined) {
     const additions = additionsIn(knowledge, at, event.value);
     noteLate(knowledge, additions, deps);

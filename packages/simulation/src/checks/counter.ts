@@ -5,7 +5,7 @@
 import { dotsEqual, formatDot, type VersionVector } from "@vclock/clock";
 import type { UpdateRequest, Value, Version } from "@vclock/protocol";
 import { interpret } from "@vclock/replica/inspect";
-import { textOf } from "../cluster/describe.js";
+import { formatValue } from "../cluster/describe.js";
 import { COUNTER } from "../cluster/requests.js";
 import { Violation } from "../violation.js";
 import type { KnownOperation } from "../model/causal-model.js";
@@ -74,7 +74,8 @@ export function checkSeen(
   const [version] = versions;
   if (version === undefined && live.length === 0) return;
   const isLive = live.some(({ dot }) => version !== undefined && dotsEqual(dot, version.dot));
-  if (versions.length === 1 && isLive && version && textOf(version.value) === String(sum)) return;
+  if (versions.length === 1 && isLive && version && formatValue(version.value) === String(sum))
+    return;
   // The sum may differ after a late retry, or if a restored disk brings back increments that the
   // server has since taken over under a new id (SPEC.md, limits of the promises).
   const mayDiffer = cluster.disks.restored > 0 || knowledge.hasLateAddition;

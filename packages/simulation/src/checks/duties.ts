@@ -5,7 +5,7 @@
  */
 import { type NodeId, VersionVector } from "@vclock/clock";
 import type { Asked } from "../cluster/requests.js";
-import { textOf } from "../cluster/describe.js";
+import { formatValue } from "../cluster/describe.js";
 import type { Instance } from "../cluster/instance.js";
 import { changesOf } from "../cluster/requests.js";
 import { hasSustainedLoad } from "../schedule/sustained-load.js";
@@ -40,7 +40,7 @@ export class Duties {
     // Only these runs have enough writes for pacing to delay one (R-20).
     if (hasSustainedLoad(cluster.setup)) return;
     // A delete of nothing waits for the disk. An id may have to be confirmed or replaced.
-    if (request.type !== "update" || request.add || dots.has(textOf(request.value))) return;
+    if (request.type !== "update" || request.add || dots.has(formatValue(request.value))) return;
     const isConfirming = cluster.nowMs - instance.startedAtMs <= cluster.tuning.confirmMs;
     if (isConfirming || node !== instance.process.node) return;
     throw new Violation("P-7", `${instance.label} serves, but does not take an update at one`);
@@ -52,7 +52,7 @@ export class Duties {
     for (const { label, request } of cluster.clients.waiting) {
       if (label !== instance.label || request.type !== "update" || request.consistency !== "one")
         continue;
-      const dot = dots.get(textOf(request.value));
+      const dot = dots.get(formatValue(request.value));
       if (dot === undefined || dot.node !== instance.process?.node || !instance.clock.covers(dot))
         continue;
       throw new Violation(

@@ -9,7 +9,7 @@ import type {
   WriteReply,
 } from "@vclock/protocol";
 import type { Asked } from "../cluster/requests.js";
-import { textOf } from "../cluster/describe.js";
+import { formatValue } from "../cluster/describe.js";
 import type { Instance } from "../cluster/instance.js";
 import { type Change, changesOf, COUNTER } from "../cluster/requests.js";
 import { Violation } from "../violation.js";
@@ -127,7 +127,7 @@ function checkWrite(
     const operation = knowledge.model.get(dot);
     if (operation === undefined) throw new Violation("P-6", `${by}, which is undone`);
     const { key } = change;
-    const value = change.value && textOf(change.value);
+    const value = change.value && formatValue(change.value);
     const isAddition = key === COUNTER && operation.additions !== undefined;
     if (operation.key !== key || (operation.value !== value && !isAddition))
       throw new Violation(
@@ -209,7 +209,7 @@ function checkError(
 ): void {
   if (request.type !== "update" || applied !== "no") return;
   for (const { key, value: given } of changesOf(request)) {
-    const value = given && textOf(given);
+    const value = given && formatValue(given);
     if (value === undefined) continue;
     refused.add(value);
     const dot = dots.get(value);

@@ -7,7 +7,7 @@ import type { ClientReply, PeerMessage } from "@vclock/protocol";
 import type { End, ReplicaEvent } from "@vclock/replica";
 import type { Asked } from "../cluster/requests.js";
 import type { SimulatedCluster } from "../cluster/cluster.js";
-import { textOf } from "../cluster/describe.js";
+import { formatValue } from "../cluster/describe.js";
 import type { Notification } from "../cluster/followers.js";
 import type { Instance } from "../cluster/instance.js";
 import { changesOf } from "../cluster/requests.js";
@@ -58,13 +58,15 @@ export class Safety extends Knowledge implements Watch {
     if (request.type === "read") return;
     const changes = changesOf(request);
     for (const { key, value, context } of changes)
-      if (value !== undefined) this.updates.set(textOf(value), { key, context });
+      if (value !== undefined) this.updates.set(formatValue(value), { key, context });
     if (changes.length > 1)
-      this.groups.push(changes.flatMap(({ value }) => (value === undefined ? [] : textOf(value))));
+      this.groups.push(
+        changes.flatMap(({ value }) => (value === undefined ? [] : formatValue(value))),
+      );
     if (request.type !== "update") return;
     if (request.add?.id !== undefined) this.additions.set(request.add.id, request.add.amount);
     if (request.ttlMs !== undefined)
-      this.leases.set(textOf(request.value), {
+      this.leases.set(formatValue(request.value), {
         ttlMs: request.ttlMs,
         sinceMs: elapsedMs(this.cluster),
       });

@@ -1,7 +1,7 @@
 /** Compares the versions that a server shows or sends with those of the exact causal histories. */
 import { type Dot, dotsEqual, formatDot, type VersionVector } from "@vclock/clock";
 import type { CarriedContainer, Value, Version } from "@vclock/protocol";
-import { textOf } from "../cluster/describe.js";
+import { formatValue } from "../cluster/describe.js";
 import type { CausalModel, KnownOperation } from "../model/causal-model.js";
 import { Violation } from "../violation.js";
 
@@ -29,7 +29,7 @@ export function checkShown(
     const operation = model.get(dot);
     const name = formatDot(dot);
     if (operation === undefined) throw new Violation("P-1", `${shows}: ${name} was never written`);
-    if (operation.value !== textOf(value) || operation.key !== key)
+    if (operation.value !== formatValue(value) || operation.key !== key)
       throw new Violation("I-2", `${shows}: ${name} is ${operation.key}=${operation.value}`);
     if (!cut.covers(dot)) throw new Violation("I-3", `${shows}: the cut does not have ${name}`);
   }
@@ -86,13 +86,15 @@ function isSame(versions: readonly Carried[], expected: readonly KnownOperation[
     versions.length === expected.length &&
     versions.every(({ dot, value }, i) => {
       const other = expected[i] as KnownOperation;
-      return dotsEqual(dot, other.dot) && (value === undefined || textOf(value) === other.value);
+      return (
+        dotsEqual(dot, other.dot) && (value === undefined || formatValue(value) === other.value)
+      );
     })
   );
 }
 
 export function listCarried(versions: readonly Carried[]): string {
-  return list(versions.map(({ dot, value }) => ({ dot, value: value && textOf(value) })));
+  return list(versions.map(({ dot, value }) => ({ dot, value: value && formatValue(value) })));
 }
 
 export function list(versions: readonly { dot: Dot; value: string | undefined }[]): string {

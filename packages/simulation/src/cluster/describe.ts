@@ -66,7 +66,7 @@ export function describeRequest(request: ClientRequest): string {
 }
 
 function describeChange({ key, value }: Pick<KeyChange, "key" | "value">): string {
-  return value === undefined ? `${key}✗` : `${key}=${textOf(value)}`;
+  return value === undefined ? `${key}✗` : `${key}=${formatValue(value)}`;
 }
 
 function describeUpdate({ key, value, add, ttlMs, others = [] }: UpdateRequest): string {
@@ -100,12 +100,12 @@ export function describeReply(reply: ClientReply): string {
  * Values of the simulation are short ASCII texts, even if they expire, and the numbers of a
  * counter.
  */
-export function textOf(value: Value): string {
+export function formatValue(value: Value): string {
   const { tag, bytes } = bare(value);
   if (tag === ValueTag.msgpack) return String(unpackValue(bytes));
   const found = interpret(value);
   if (found === undefined) return String.fromCharCode(...bytes);
-  if (found.type === "value") return textOf(found.value);
+  if (found.type === "value") return formatValue(found.value);
   const { sum, recent } = found.part;
   return `${sum} (${[...recent.keys()].join(", ")})`;
 }
@@ -115,13 +115,13 @@ export function valueOf(text: string): Value {
 }
 
 function describeOperation({ key, dot, value, supersedes }: Operation): string {
-  const what = value === undefined ? `${key}✗` : `${key}=${textOf(value)}`;
+  const what = value === undefined ? `${key}✗` : `${key}=${formatValue(value)}`;
   const over = supersedes.length === 0 ? "" : ` over ${supersedes.map(formatDot).join(" ")}`;
   return `${formatDot(dot)} ${what}${over}`;
 }
 
 function carried({ dot, value }: CarriedVersion): string {
-  return value === undefined ? formatDot(dot) : `${formatDot(dot)}=${textOf(value)}`;
+  return value === undefined ? formatDot(dot) : `${formatDot(dot)}=${formatValue(value)}`;
 }
 
 function seen({ context }: Extract<ClientRequest, { type: "update" | "delete" }>): string {
@@ -139,7 +139,7 @@ export function describeEvent(event: ReplicaEvent): string {
       const over =
         supersedes.length === 0 ? "" : ` supersedes ${supersedes.map(formatDot).join(" ")}`;
       const what =
-        event.value === undefined ? `${event.key}✗` : `${event.key}=${textOf(event.value)}`;
+        event.value === undefined ? `${event.key}✗` : `${event.key}=${formatValue(event.value)}`;
       return `${formatDot(event.dot)} ${what}${over}`;
     }
     case "applied":

@@ -1,7 +1,7 @@
 /** What a client did and saw, as the history checker reads it. */
 import type { HistoryOperation } from "@vclock/checker";
 import type { ReadReply, WriteReply } from "@vclock/protocol";
-import { textOf } from "./describe.js";
+import { formatValue } from "./describe.js";
 import { type Asked, changesOf, COUNTER, LEASE } from "./requests.js";
 
 export interface Answer extends Pick<HistoryOperation, "outcome"> {
@@ -31,7 +31,7 @@ export function historyOf(
     return [request.key, ...(request.others ?? [])].flatMap((key, at): HistoryOperation[] => {
       if (!isPlain(key)) return [];
       const versions = shown[at]?.versions;
-      const values = versions?.map(({ value }) => textOf(value));
+      const values = versions?.map(({ value }) => formatValue(value));
       const dots = versions?.map(({ dot }) => dot);
       return [{ operation: "read", key, ...common, values, dots, final: isFinal }];
     });
@@ -45,7 +45,7 @@ export function historyOf(
         operation: value === undefined ? "delete" : "update",
         key,
         ...common,
-        value: value && textOf(value),
+        value: value && formatValue(value),
         dot: outcomes?.[at]?.dot,
         context,
         seen: outcomes?.[at]?.context,

@@ -5,7 +5,7 @@
 import { formatDot, type NodeId, VersionVector } from "@vclock/clock";
 import { type Inspection, inspect } from "@vclock/replica/inspect";
 import type { SimulatedDisk } from "../cluster/disk.js";
-import { textOf } from "../cluster/describe.js";
+import { formatValue } from "../cluster/describe.js";
 import type { KnownOperation } from "../model/causal-model.js";
 import type { ReplicaEvent } from "@vclock/replica";
 import { Interner } from "./interner.js";
@@ -72,7 +72,7 @@ export class Records {
     for (const event of events) {
       if (event.type !== "coordinated") continue;
       const { key, dot, value, context, deps } = event;
-      more.push({ key, dot, value: value && textOf(value), context, deps });
+      more.push({ key, dot, value: value && formatValue(value), context, deps });
     }
     return more.length === 0 ? before : this.operations([...before.operations, ...more]);
   }

@@ -6,7 +6,7 @@ import { formatDot, VersionVector } from "@vclock/clock";
 import { inspect, inspectContainer } from "@vclock/replica/inspect";
 import { counterAfter } from "@vclock/replica/site";
 import { checkUsage } from "../checks/usage.js";
-import { textOf } from "../cluster/describe.js";
+import { formatValue } from "../cluster/describe.js";
 import { COUNTER, LEASE } from "../cluster/requests.js";
 import { keysOf } from "../schedule/names.js";
 import { Violation } from "../violation.js";
@@ -92,7 +92,7 @@ export function checkAgreement({ model, sites }: SiteSafety): void {
     for (const key of [...keysOf(sites.setup), COUNTER, LEASE]) {
       const held = inspectContainer(worker.disk, key);
       const live = sites.serves(worker, key) ? model.live(key, ends) : [];
-      const has = show(held.map(({ dot, value }) => ({ dot, text: textOf(value) })));
+      const has = show(held.map(({ dot, value }) => ({ dot, text: formatValue(value) })));
       const must = show(live.map(({ dot, value }) => ({ dot, text: value })));
       if (has !== must)
         throw new Violation("S-3", `${worker.label} ends with ${key}: ${has}, not ${must}`);

@@ -6,7 +6,7 @@ import { CausalContext, type Dot, formatDot, VersionVector } from "@vclock/clock
 import type { LogChange, LogEntry } from "@vclock/protocol";
 import { interpret } from "@vclock/replica/inspect";
 import { dotOfChange, partOf } from "@vclock/replica/site";
-import { textOf } from "../cluster/describe.js";
+import { formatValue } from "../cluster/describe.js";
 import { type Asked, changesOf, COUNTER } from "../cluster/requests.js";
 import { CausalModel } from "../model/causal-model.js";
 import { Violation } from "../violation.js";
@@ -48,7 +48,7 @@ export class SiteKnowledge {
     for (const { key, value, context } of changesOf(request)) {
       if (value === undefined) continue;
       const atMs = this.sites.nowMs;
-      this.#requested.set(textOf(value), { key, context, session, ttlMs, atMs });
+      this.#requested.set(formatValue(value), { key, context, session, ttlMs, atMs });
     }
   }
 
@@ -60,7 +60,7 @@ export class SiteKnowledge {
       const isFenced = this.#fenced.has(`${site} ${partOf(change.key, this.sites.parts.count)}`);
       if (entry.type === "batch" && !isFenced)
         throw new Violation("S-10", `${formatDot(dot)} is in a batch, but its part has no fence`);
-      if (change.value !== undefined) this.written.add(textOf(change.value));
+      if (change.value !== undefined) this.written.add(formatValue(change.value));
       this.#check(`${formatDot(dot)} (${id})`, change, entry);
       if (id.startsWith("expired")) this.#checkExpired(change, atMs);
       const seen =
@@ -68,7 +68,7 @@ export class SiteKnowledge {
       this.model.record({
         key: change.key,
         dot,
-        value: change.value && textOf(change.value),
+        value: change.value && formatValue(change.value),
         context: seen.add(dot),
         deps: entry.deps,
         additions: additionsOf(change),
@@ -86,7 +86,7 @@ export class SiteKnowledge {
   }
 
   #check(name: string, { key, value, context }: LogChange, { deps }: LogEntry): void {
-    const text = value && textOf(value);
+    const text = value && formatValue(value);
     const asked = text === undefined ? undefined : this.#requested.get(text);
     if (asked === undefined || text === undefined) return;
     if (this.refused.has(text))

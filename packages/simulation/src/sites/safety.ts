@@ -7,7 +7,7 @@ import { sequenceOf } from "@vclock/replica/site";
 import { checkCopy } from "../checks/changes.js";
 import { checkSession } from "../checks/replies.js";
 import { checkHidden, checkShown, listCarried } from "../checks/shows.js";
-import { textOf } from "../cluster/describe.js";
+import { formatValue } from "../cluster/describe.js";
 import type { Notification } from "../cluster/followers.js";
 import { type Asked, type Change, changesOf, COUNTER, LEASE } from "../cluster/requests.js";
 import { keysOf } from "../schedule/names.js";
@@ -35,7 +35,7 @@ export class SiteSafety extends SiteKnowledge implements SiteWatch {
     if (reply.type === "errorReply") {
       const { request } = asked;
       if (request.type === "read" || reply.applied !== "no") return;
-      for (const { value } of changesOf(request)) this.#refuse(worker, value && textOf(value));
+      for (const { value } of changesOf(request)) this.#refuse(worker, value && formatValue(value));
     } else if (reply.type === "readReply") this.#read(worker, asked, reply);
     else if (reply.type === "writeReply") this.#write(worker, asked, reply);
   }
@@ -57,7 +57,7 @@ export class SiteSafety extends SiteKnowledge implements SiteWatch {
     const [version, ...others] = versions;
     const sum = this.sum(cut);
     const isNothing = this.model.operations(key, cut).length === 0;
-    if (others.length === 0 && (version ? textOf(version.value) === String(sum) : isNothing))
+    if (others.length === 0 && (version ? formatValue(version.value) === String(sum) : isNothing))
       return;
     const at = cut.toString();
     throw new Violation("S-7", `${by} counts ${listCarried(versions)} instead of ${sum} at ${at}`);
@@ -122,7 +122,7 @@ export class SiteSafety extends SiteKnowledge implements SiteWatch {
   ): void {
     const name = formatDot(dot);
     const done = this.model.get(dot);
-    const isSame = key === COUNTER || done?.value === (value && textOf(value));
+    const isSame = key === COUNTER || done?.value === (value && formatValue(value));
     if (done?.key !== key || !isSame)
       throw new Violation("S-4", `${by} acknowledges ${key} as ${name}, which is ${done?.key}`);
     if (!cut.covers(dot)) throw new Violation("S-4", `${by} acknowledges ${name} without it`);

@@ -127,7 +127,7 @@ class Locator {
 
   allInnerTexts(): Promise<unknown> {
     const all = `actions.all(${json(this.#selector)})`;
-    return this.#tab.until(`return [${all}.map((each) => actions.textOf(each))];`);
+    return this.#tab.until(`return [${all}.map((each) => actions.readText(each))];`);
   }
 
   waitFor({ state }: { readonly state?: "detached" } = {}): Promise<unknown> {
@@ -135,7 +135,7 @@ class Locator {
   }
 
   innerText(): Promise<unknown> {
-    return this.#when("element", "actions.textOf(element)");
+    return this.#when("element", "actions.readText(element)");
   }
 
   inputValue(): Promise<unknown> {

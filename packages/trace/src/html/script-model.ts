@@ -32,7 +32,7 @@ const nameOf = (i) => {
   const last = events[i][LAST];
   return show(hosts[column]) + ":" + (last > index ? index + "–" + last : index);
 };
-const textOf = (i) => (events[i][COUNT] > 1 ? "… " + events[i][COUNT] + " events" : show(events[i][TEXT]));
+const formatEvent = (i) => (events[i][COUNT] > 1 ? "… " + events[i][COUNT] + " events" : show(events[i][TEXT]));
 
 /** The clock of an item, from the changes in its column. */
 function clockText(i) {

@@ -39,7 +39,7 @@ function overlay(path) {
 function card(i, letter) {
   const section = node("section");
   const [, , , count, , , , fields, line] = events[i];
-  section.append(node("h2", letter + " · " + nameOf(i)), node("p", textOf(i), { class: "text" }));
+  section.append(node("h2", letter + " · " + nameOf(i)), node("p", formatEvent(i), { class: "text" }));
   const list = node("dl");
   const add = (term, value) => list.append(node("dt", term), node("dd", value));
   add("clock", clockText(i));
@@ -61,7 +61,7 @@ function stepsOf(path) {
       item.textContent = "… " + (end - n) + " events";
       n = end - 1;
     } else {
-      const button = node("button", nameOf(i) + "  " + textOf(i).slice(0, 200), { type: "button" });
+      const button = node("button", nameOf(i) + "  " + formatEvent(i).slice(0, 200), { type: "button" });
       button.addEventListener("click", () => go(i));
       item.append(button);
     }

@@ -42,7 +42,7 @@ export function toMermaid(execution: Execution, options: MermaidOptions = {}): s
   const arriving = new Map<LayoutItem, LayoutEdge[]>();
   for (const edge of layout.edges) arriving.set(edge.to, [...(arriving.get(edge.to) ?? []), edge]);
   for (const item of layout.items) {
-    const text = textOf(item, isMarked.has(item), textWidthMax);
+    const text = formatItem(item, isMarked.has(item), textWidthMax);
     const to = alias(item.column);
     const edges = arriving.get(item) ?? [];
     if (edges.length === 0) lines.push(`Note over ${to}: ${text}`);
@@ -58,7 +58,7 @@ function alias(column: number): string {
   return `p${column + 1}`;
 }
 
-function textOf({ event, count }: LayoutItem, isMarked: boolean, widthMax: number): string {
+function formatItem({ event, count }: LayoutItem, isMarked: boolean, widthMax: number): string {
   if (count > 1) return `… ${count} events`;
   return `${isMarked ? "→ " : ""}${entities(event.text, widthMax)}`;
 }

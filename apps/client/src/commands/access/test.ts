@@ -1,4 +1,4 @@
-import { type SpaceKey, type Standing, standingOf } from "@vclock/protocol/internal";
+import { findStanding, nameRole, type SpaceKey, type Standing } from "@vclock/protocol/internal";
 import { AccessList, ANONYMOUS, type WriteRule } from "@vclock/server/access";
 import { escapeInLine, shellWord } from "@vclock/toolkit/text";
 
@@ -14,7 +14,6 @@ import {
   permissionFor,
   type Question,
   readStanding,
-  roleName,
 } from "../../access/verdict.js";
 import { examples } from "../../cli/about.js";
 import { VcCommand } from "../../base/command.js";
@@ -124,12 +123,12 @@ export default class AccessTest extends VcCommand {
     const found = await this.askServers(space, user.name, flags);
     const isKnown = typeof found !== "string";
     // Without the servers, only the name of the space says something: who has created it.
-    const standing = isKnown ? found : standingOf(space, user.name, () => []);
+    const standing = isKnown ? found : findStanding(space, user.name, () => []);
     const isAllowed = allows(question, ruling, { space, standing });
     const ofRole = isKnown
       ? [describeStanding(user.name, { space, standing })]
       : [`A role in the space can change this answer, but it could not be read: ${found}`];
-    const role = isKnown ? roleName(standing) : undefined;
+    const role = isKnown ? nameRole(standing) : undefined;
     return { isAllowed, role, rule, notes: [...ofRole, ...ofRule] };
   }
 

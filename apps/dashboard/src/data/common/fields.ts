@@ -75,7 +75,7 @@ function visible(text: string): string {
 }
 
 function* partsOf(value: Data): Generator<string, void> {
-  if (!Array.isArray(value) && !isObject(value)) return yield textOf(value);
+  if (!Array.isArray(value) && !isObject(value)) return yield formatScalar(value);
   const isArray = Array.isArray(value);
   let separator = "";
   yield isArray ? "[" : "{";
@@ -88,7 +88,7 @@ function* partsOf(value: Data): Generator<string, void> {
 }
 
 /** @param value neither an array nor an object with fields */
-function textOf(value: Data): string {
+function formatScalar(value: Data): string {
   if (typeof value !== "object" || value === null) return String(value);
   if (value instanceof Date)
     return value.toISOString().replace(".000Z", "Z").replace("T00:00:00Z", "");
@@ -114,7 +114,7 @@ export function excerptOf(value: Data | undefined, pattern: RegExp): Excerpt | u
     }
     return undefined;
   }
-  const text = textOf(value);
+  const text = formatScalar(value);
   const match = pattern.exec(text);
   if (match === null) return undefined;
   const start = match.index <= 2 * BEFORE_MAX ? 0 : unsplit(text, match.index - BEFORE_MAX);

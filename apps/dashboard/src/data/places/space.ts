@@ -1,16 +1,16 @@
 /** What the dashboard shows of a space: its name, its members and its collections. */
 import {
-  DELETED,
+  encodeRoles,
+  findStanding,
   isObject,
-  memberOf,
+  listMembers,
   MEMBERS,
   profileOf,
   type Role,
+  type ShownRole,
   type SpaceKey,
   spaceKeyOf,
   standingKeys,
-  standingOf,
-  textValue,
 } from "@vclock/protocol/internal";
 import { type Client, type ReadResult } from "@vclock/sdk";
 import type { Me } from "../../api/types.js";
@@ -34,7 +34,7 @@ export interface Space {
   readonly name: string | undefined;
   readonly contents: Contents;
   /** With those who have left or were removed. The creator is the first. */
-  readonly members: ReadonlyMap<string, Role | "owner">;
+  readonly members: ReadonlyMap<string, ShownRole>;
   readonly hasMoreMembers: boolean;
   /** The names in the members' profiles. */
   readonly profiles: ReadonlyMap<string, string>;
@@ -72,8 +72,7 @@ export function idOfSpace({ space, stem }: SpaceKey): string {
 }
 
 interface MemberReads {
-  /** The values of each key, the latest last. */
-  readonly values: ReadonlyMap<string, readonly unknown[]>;
+  readonly reads: ReadonlyMap<string, ReadResult<unknown>>;
   readonly hasMore: boolean;
 }
 
@@ -90,7 +89,7 @@ async function readMembers(
     if (hasMore) break;
     reads.push(read);
   }
-  return { values: new Map(reads.map((read) => [read.key, valuesOf(read)])), hasMore };
+  return { reads: new Map(reads.map((read) => [read.key, read])), hasMore };
 }
 
 function valuesOf({ versions }: ReadResult<unknown>): unknown[] {
@@ -102,29 +101,18 @@ function valuesOf({ versions }: ReadResult<unknown>): unknown[] {
 function membersIn(
   key: SpaceKey,
   user: string,
-  { values, hasMore }: MemberReads,
+  { reads, hasMore }: MemberReads,
 ): Omit<Space, "name" | "contents"> {
-  const lock = key.space + DELETED;
-  const versionsOf = (name: string) =>
-    (values.get(name) ?? []).map((each) => ({
-      value: textValue(typeof each === "string" ? each : ""),
-    }));
-  // An operator can lift a lock, so the roles under it still matter.
-  const unlocked = (name: string) => (name === lock ? [] : versionsOf(name));
-  const members = new Map<string, Role | "owner">();
-  const named = [...values.keys()].flatMap((name) => memberOf(name) ?? []);
-  for (const member of [key.owner, ...named.sort()]) {
-    const { role, isOwner, hasSteppedDown } = standingOf(key, member, unlocked);
-    if (role !== undefined) members.set(member, isOwner && !hasSteppedDown ? "owner" : role);
-  }
+  const versionsOf = (name: string) => encodeRoles(reads.get(name)?.versions);
+  const members = listMembers(key, reads.keys(), versionsOf);
   const profiles = new Map<string, string>();
-  for (const [name, all] of values) {
+  for (const [name, read] of reads) {
     const member = profileOf(name);
-    const profile = all.at(-1);
+    const profile = valuesOf(read).at(-1);
     const given = isObject(profile) ? profile["name"] : undefined;
     if (member !== undefined && typeof given === "string") profiles.set(member, lineOf(given));
   }
-  const { role, isDeleted } = standingOf(key, user, versionsOf);
+  const { role, isDeleted } = findStanding(key, user, versionsOf);
   return { members, hasMoreMembers: hasMore, profiles, isLocked: isDeleted, role };
 }
 

@@ -88,7 +88,7 @@ export function NewField({ open }: { open: OpenRecord }) {
 
 export function FieldValue({ value }: { value: Data | undefined }) {
   const scrollable = useScrollable<HTMLDivElement>();
-  const text = useMemo(() => (value === undefined ? "" : textOf(value)), [value]);
+  const text = useMemo(() => (value === undefined ? "" : formatField(value)), [value]);
   const shown = useMemo(
     () =>
       text
@@ -115,7 +115,7 @@ export function FieldValue({ value }: { value: Data | undefined }) {
   );
 }
 
-function textOf(value: Data): string {
+function formatField(value: Data): string {
   if (typeof value === "string") return value;
   if (value instanceof Date) return value.toISOString();
   const text = writeData(value);

@@ -4,7 +4,7 @@
  */
 import type { Reading, Version } from "../../api/types.js";
 import { quote } from "../../values/show.js";
-import { standingOf } from "../model.js";
+import { classifyVersion } from "../model.js";
 
 export function presentText({ versions }: Reading): string {
   return versions.length === 0 ? "It has no value now." : `It is now ${quote(versions)}.`;
@@ -24,7 +24,7 @@ export function outcomeOf(seen: Reading | undefined, { versions, merged }: Readi
     return "a part of the counter can stay beside your value, as a conflict";
   }
   const isKept = (version: Version) =>
-    seen === undefined || standingOf(version, seen) === "missing";
+    seen === undefined || classifyVersion(version, seen) === "missing";
   const kept = versions.filter(isKept);
   const replaced = versions.filter((version) => !isKept(version));
   const all = versions.length === 1 ? "it" : "them";

@@ -16,7 +16,7 @@ interface Typed {
   readonly merging?: { readonly own: { readonly draft: Draft } | undefined } | undefined;
 }
 
-function textOf({ draft, merging }: Typed): Draft | undefined {
+function findDraft({ draft, merging }: Typed): Draft | undefined {
   return draft ?? merging?.own?.draft;
 }
 
@@ -38,7 +38,7 @@ function set(place: string, value: Typed | undefined): void {
   if (value !== undefined) typed.set(place, value);
   const [oldest] = typed.keys();
   if (typed.size > TYPED_MAX && oldest !== undefined) typed.delete(oldest);
-  const isAny = [...typed.values()].some((typed) => (textOf(typed)?.text ?? "") !== "");
+  const isAny = [...typed.values()].some((typed) => (findDraft(typed)?.text ?? "") !== "");
   // Listen only while there is a draft: this listener turns off the back/forward cache of some
   // browsers.
   if (isAny) globalThis.addEventListener("beforeunload", ask);
@@ -49,7 +49,7 @@ function set(place: string, value: Typed | undefined): void {
 /** The places that have an unwritten draft. Renders again when that set changes. */
 export function useTypedPlaces(): ReadonlySet<string> {
   const read = () =>
-    JSON.stringify([...typed].flatMap(([place, value]) => (textOf(value) ? [place] : [])));
+    JSON.stringify([...typed].flatMap(([place, value]) => (findDraft(value) ? [place] : [])));
   // Kept as one string, which stays equal while the user types, so that nothing is rendered again.
   const [places, setPlaces] = useState(read);
   useListener(() => setPlaces(read()));
@@ -73,7 +73,7 @@ export function useTyped<T extends Typed>(
   useEffect(
     () => () => {
       const left = now();
-      if (left !== undefined && textOf(left) === undefined) set(place, undefined);
+      if (left !== undefined && findDraft(left) === undefined) set(place, undefined);
     },
     [place],
   );

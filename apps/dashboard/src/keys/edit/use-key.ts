@@ -7,7 +7,7 @@ import { useMe, whyNotWrite } from "../../user/me.js";
 import { type Draft, parseDraft } from "../../values/draft.js";
 import { type Editing, useEditing } from "./editing.js";
 import { former, type Former, type LastChange, useLastChange } from "./last-change.js";
-import { bytesOf, dotsOf, standingOf } from "../model.js";
+import { bytesOf, classifyVersion, dotsOf } from "../model.js";
 import { hasExpired, ttlLeft } from "./ttl.js";
 import { useReading } from "../use-reading.js";
 
@@ -101,7 +101,7 @@ export function useKey(key: string, refreshOthers: () => Promise<unknown>): Edit
     const { text, replaced, written, isUndo } = last;
     const isOvertaken = last.dots !== dotsOf(reading);
     const isUndoable = !isOvertaken && last.isUndoable && !replaced.some(hasExpired);
-    const gone = written.filter((version) => standingOf(version, reading) === "superseded");
+    const gone = written.filter((version) => classifyVersion(version, reading) === "superseded");
     const lost = isUndoable ? [] : missingIn(reading, [...gone.map(former), ...replaced]);
     if (lost.length === 0 && (isOvertaken || text === "")) return undefined;
     const beside = reading.versions.length === 0 ? "" : " beside the current one, as a conflict";
@@ -156,7 +156,7 @@ export function useKey(key: string, refreshOthers: () => Promise<unknown>): Edit
           after !== undefined &&
           !isMore &&
           seen.versions.length > 0 &&
-          seen.versions.every((version) => standingOf(version, after) !== "live");
+          seen.versions.every((version) => classifyVersion(version, after) !== "live");
         setLast({
           text: !isMore
             ? text

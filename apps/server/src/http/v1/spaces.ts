@@ -1,19 +1,12 @@
 /** The routes that list the spaces of an end user, and remove the user from them. */
 import type { ClientReply, ClientRequest } from "@vclock/protocol";
-import { isMemberName, isWrite, ROLES } from "@vclock/protocol/internal";
+import { isMemberName, isWrite, nameRole, ROLES } from "@vclock/protocol/internal";
 import type { Access } from "../../access/access.js";
 import { SERVER_ITSELF } from "../../access/session.js";
 import { logMembership } from "../../clients/membership-log.js";
 import type { Ask } from "../../clients/operations.js";
 import { needsHeir, removeMember } from "../../clients/remove-member.js";
-import {
-  isOwner,
-  membersOf,
-  roleOf,
-  spacesOf,
-  stemOf,
-  type UserSpace,
-} from "../../clients/user-spaces.js";
+import { membersOf, spacesOf, stemOf, type UserSpace } from "../../clients/user-spaces.js";
 import { described, type Field, OPTIONAL_STRING, type Schema } from "../fields.js";
 import { HttpClient } from "../http-client.js";
 import { HttpError } from "../http-error.js";
@@ -119,10 +112,7 @@ export function notAnEndUser(name: string): HttpError {
 }
 
 export function membersDocument(found: UserSpace): readonly object[] {
-  return membersOf(found).map(([user, role]) => ({
-    user,
-    role: isOwner(found, user) ? "owner" : role,
-  }));
+  return membersOf(found).map(([user, role]) => ({ user, role }));
 }
 
 function requiredStem(access: Access, user: string): string {
@@ -135,7 +125,7 @@ function requiredStem(access: Access, user: string): string {
 function spacesDocument(user: string, spaces: readonly UserSpace[]): object {
   const documentOf = (found: UserSpace): object => {
     const { space, isLocked, links } = found;
-    const role = roleOf(found, user);
+    const role = nameRole(found.standing);
     return { prefix: space, role, isLocked, members: membersDocument(found), links: links.length };
   };
   return { user, spaces: spaces.map(documentOf) };

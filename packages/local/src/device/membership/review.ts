@@ -8,6 +8,7 @@
 import { CausalContext, VersionVector } from "@vclock/clock";
 import {
   DELETED,
+  findStanding,
   isMembership,
   isWeaker,
   isWithin,
@@ -16,7 +17,6 @@ import {
   type Role,
   type SpaceKey,
   spaceKeyOf,
-  standingOf,
   STEPPED_DOWN,
   textIn,
   weakestRole,
@@ -120,7 +120,7 @@ function maySend(delta: StateChanges, { key, at, lost }: Loss): boolean {
   const { user = "" } = owner;
   if (isStepDown(key) && !isWithin(copied, key)) return lost.version.user === user;
   const versionsOf = (each: string): readonly StoredVersion[] => delta.row(each).versions;
-  const { role, isOwner, hasSteppedDown } = standingOf(at, user, versionsOf);
+  const { role, isOwner, hasSteppedDown } = findStanding(at, user, versionsOf);
   if (at.path === STEPPED_DOWN) {
     const successor = at.space + MEMBERS + textIn(lost.version.value);
     return user === at.owner && isOwner && weakestRole(versionsOf(successor)) === "admin";

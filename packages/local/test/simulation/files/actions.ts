@@ -2,7 +2,7 @@
 import { ClosedError } from "@vclock/sdk";
 import { CHUNK_BYTES } from "../../../src/files/layout.js";
 import { ANN, BOBS_KEY, CARL, SECRET, SPACE } from "../spaces/edge.js";
-import { Client, textOf } from "../spaces/people.js";
+import { Client, encodeText } from "../spaces/people.js";
 import type { World } from "../world.js";
 import type { FileDevice, Tab } from "./device.js";
 import { type Cast, checkContent, type Saved } from "./oracle.js";
@@ -88,5 +88,5 @@ export async function restore({ world, devices }: Cast): Promise<void> {
 
 /** After this, the servers reject Carl's changes of the members. */
 export function demoteCarl({ world, edge }: Cast): void {
-  new Client(world, edge, ANN).ask({ type: "update", key: CARLS_KEY, value: textOf("writer") });
+  new Client(world, edge, ANN).ask({ type: "update", key: CARLS_KEY, value: encodeText("writer") });
 }

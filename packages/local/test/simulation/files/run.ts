@@ -8,7 +8,7 @@ import { Random } from "@vclock/simulation";
 import { Cluster } from "../cluster.js";
 import { Sites } from "../sites.js";
 import { ANN, BOBS_KEY, CARL } from "../spaces/edge.js";
-import { Client, textOf } from "../spaces/people.js";
+import { Client, encodeText } from "../spaces/people.js";
 import type { SpaceCanary } from "../spaces/run.js";
 import { World } from "../world.js";
 import {
@@ -77,7 +77,7 @@ async function begin({ world, edge, devices }: Cast): Promise<void> {
   for (const [key, role] of Object.entries({ [CARLS_KEY]: "admin", [BOBS_KEY]: "reader" })) {
     const replies: string[] = [];
     while (!replies.includes("writeReply")) {
-      ann.ask({ type: "update", key, value: textOf(role) }, ({ type }) => replies.push(type));
+      ann.ask({ type: "update", key, value: encodeText(role) }, ({ type }) => replies.push(type));
       await world.run(1_000);
     }
   }

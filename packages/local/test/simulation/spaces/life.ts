@@ -19,7 +19,7 @@ import { fail } from "../history.js";
 import { Sites } from "../sites.js";
 import { World } from "../world.js";
 import { ANN, BACKEND, BOB, LINK_HASH, SECRET, SpaceEdge, type SpaceHooks } from "./edge.js";
-import { Client, textOf } from "./people.js";
+import { Client, encodeText } from "./people.js";
 
 const STEPS = 80;
 const OWN_SPACES = `spaces/{${BOB}/`;
@@ -27,7 +27,7 @@ const SPACE = `${OWN_SPACES}a}/`;
 const ANNS_KEY = `${SPACE}members/${ANN}`;
 const BOBS_KEY = `${SPACE}members/${BOB}`;
 
-const update = (key: string, text: string) => ({ type: "update", key, value: textOf(text) });
+const update = (key: string, text: string) => ({ type: "update", key, value: encodeText(text) });
 const JOINING = update(`${SPACE}join`, "link");
 
 class Life {

@@ -23,7 +23,7 @@ import { ANN, BOB, BOBS_KEY, SECRET, SPACE, type SpaceEdge } from "./edge.js";
 /** Bob is never removed from this one. */
 export const OTHER_SPACE = `spaces/{${ANN}/b}/`;
 
-export function textOf(text: string): Value {
+export function encodeText(text: string): Value {
   return { tag: ValueTag.msgpack, bytes: packValue(text) };
 }
 
@@ -63,7 +63,7 @@ export class Client {
       this.knowsRemoval ||= weakestRole(reply.versions) === "none";
       if (this.knowsRemoval || role === undefined) return;
       const consistency = this.world.random.pick(["one", "quorum"]);
-      const update = { type: "update", key: BOBS_KEY, value: textOf(role), consistency };
+      const update = { type: "update", key: BOBS_KEY, value: encodeText(role), consistency };
       this.ask({ ...update, context: CausalContext.of(reply.clock) }, ({ type }) => {
         this.knowsRemoval ||= role === "none" && type === "writeReply";
       });
@@ -76,7 +76,7 @@ export class Client {
     const isAfter = consistency !== "one" && this.edge.hasConfirmedRemoval;
     if (isAfter && !this.knowsRemoval) history.count("a secret by real time");
     const text = this.knowsRemoval || isAfter ? SECRET : "open";
-    const change = { key: SPACE + random.pick(["k", text]), value: textOf(text) };
+    const change = { key: SPACE + random.pick(["k", text]), value: encodeText(text) };
     this.ask({ type: "update", ...change, context: CausalContext.empty, consistency });
   }
 
@@ -159,7 +159,7 @@ export class Person {
     return this.engine.run((delta) => {
       const [key, text] = choose() || [];
       const atMs = timeOf(delta.meta, 1_700_000_000_000 + this.#world.nowMs);
-      if (key) edit(delta, [{ key, value: text === undefined ? text : textOf(text), atMs }]);
+      if (key) edit(delta, [{ key, value: text === undefined ? text : encodeText(text), atMs }]);
     }, "edit");
   }
 }

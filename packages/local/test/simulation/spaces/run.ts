@@ -23,7 +23,7 @@ import {
   SpaceEdge,
   type SpaceHooks,
 } from "./edge.js";
-import { Client, OTHER_SPACE, Person, textOf } from "./people.js";
+import { Client, encodeText, OTHER_SPACE, Person } from "./people.js";
 
 const STEPS = 70;
 /** A device asks again about a space within ten minutes. */
@@ -90,7 +90,7 @@ async function begin({ world, clients: [ann], people }: Cast): Promise<void> {
   for (const [key, text = ""] of keys) {
     const replies: string[] = [];
     while (!replies.includes("writeReply")) {
-      ann.ask({ type: "update", key, value: textOf(text) }, ({ type }) => replies.push(type));
+      ann.ask({ type: "update", key, value: encodeText(text) }, ({ type }) => replies.push(type));
       await world.run(1_000);
     }
   }
@@ -109,7 +109,7 @@ async function disturb(cast: Cast, step: number): Promise<void> {
   const withClients = hasRestores ? 0 : 1;
   // A later decision replaces a lost removal, even if its admin did not know of that (A-11).
   const mayOverrule = hasRestores && people.some(({ hasRemoved }) => hasRemoved);
-  const demotion = { type: "update", key: `${SPACE}members/${CARL}`, value: textOf("writer") };
+  const demotion = { type: "update", key: `${SPACE}members/${CARL}`, value: encodeText("writer") };
   const choices: [weight: number, act: () => unknown][] = [
     [hasRestores ? removes : 0, () => loseRemoval(cast, person)],
     [30, () => pry(clients[2])],
@@ -146,7 +146,7 @@ async function loseRemoval({ world }: Cast, person: Person): Promise<void> {
 /** A client removes Bob, while he writes his own role at every server. */
 function race(client: Client, bob: Client): void {
   for (const server of bob.world.servers.names)
-    bob.ask({ type: "update", key: BOBS_KEY, value: textOf("admin") }, undefined, server);
+    bob.ask({ type: "update", key: BOBS_KEY, value: encodeText("admin") }, undefined, server);
   client.setRole("none");
 }
 
@@ -162,9 +162,9 @@ function pry(bob: Client): void {
       { type: "keys", prefix: SPACE, ...page, conflictsOnly: false },
       { ...watch, since: VersionVector.empty },
       { ...watch, since: VersionVector.empty, prefix: `${SPACE}s` },
-      { type: "update", key: `${SPACE}k`, value: textOf("open"), context: CausalContext.empty },
-      { type: "update", key: `${SPACE}join`, value: textOf("link") },
-      { type: "update", key: BOBS_KEY, value: textOf("admin") },
+      { type: "update", key: `${SPACE}k`, value: encodeText("open"), context: CausalContext.empty },
+      { type: "update", key: `${SPACE}join`, value: encodeText("link") },
+      { type: "update", key: BOBS_KEY, value: encodeText("admin") },
     ]),
   );
 }

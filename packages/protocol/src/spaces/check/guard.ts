@@ -9,7 +9,7 @@ import type { Consistency, ErrorReply, ReadReply } from "../../messages/client-m
 import type { Version } from "../../messages/value.js";
 import { DELETED, type SpaceKey, STEPPED_DOWN } from "../keys.js";
 import { isWeaker } from "../roles.js";
-import { standingKeys, standingOf } from "../standing.js";
+import { findStanding, standingKeys } from "../standing.js";
 import { textIn } from "../text.js";
 import type { Need } from "./changes.js";
 import type { Applicant, SpaceRequest, SpaceSteps } from "./steps.js";
@@ -146,7 +146,7 @@ function spacesIn(demands: readonly Demand[]): number {
 function denialOf(user: string, demand: Demand, view: View): Denial | undefined {
   const { key, role: needed } = demand;
   const { space } = key;
-  const { role, isOwner, isDeleted } = standingOf(key, user, view.versionsOf);
+  const { role, isOwner, isDeleted } = findStanding(key, user, view.versionsOf);
   if (role === undefined)
     return { message: `${user} is not a member of ${space}`, detail: "not-a-member" };
   const hasDeleted = (): boolean =>

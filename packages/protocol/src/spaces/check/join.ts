@@ -15,8 +15,9 @@ import {
   type SpaceKey,
   STEPPED_DOWN,
 } from "../keys.js";
+import { canLoseLinks } from "../members.js";
 import { isWeaker, type Role, weakestRole } from "../roles.js";
-import { ceilingOf, standingKeys, standingOf } from "../standing.js";
+import { ceilingOf, findStanding, standingKeys } from "../standing.js";
 import { textIn, textValue } from "../text.js";
 import { changesOf } from "./changes.js";
 import { deletion, type Guard, removal, type View } from "./guard.js";
@@ -42,7 +43,7 @@ export function* join(
   const keys = [...standingKeys(key, user), ceilingKey(space, user), invitation];
   const view = yield* guard.look(keys, asked.session, asked.consistency);
   if ("type" in view) return view;
-  const { role = "none", isDeleted, hasSteppedDown } = standingOf(key, user, view.versionsOf);
+  const { role = "none", isDeleted, hasSteppedDown } = findStanding(key, user, view.versionsOf);
   if (user === key.owner && !hasSteppedDown)
     return guard.error({ message: "the owner of a space need not join it" });
   if (isDeleted) return guard.deny(deletion(space));
@@ -76,7 +77,7 @@ function* areAdmins(
   const authors = offers.flatMap(({ user = "" }) => (isMemberName(user) ? user : []));
   if (authors.some(guard.applicant.isBanned)) return false;
   const hasSteppedDown = versionsOf(space + STEPPED_DOWN).length > 0;
-  const members = authors.filter((author) => author !== owner || hasSteppedDown);
+  const members = authors.filter((author) => canLoseLinks(author, owner, hasSteppedDown));
   const keys = members.flatMap((author) => [space + MEMBERS + author, ceilingKey(space, author)]);
   const view = yield* guard.look(keys, clock, "one");
   if ("type" in view) return view;

@@ -13,7 +13,7 @@ import type {
   ReadRequest,
 } from "../../messages/client-messages.js";
 import { pastPrefix, type SpaceKey } from "../keys.js";
-import { standingKeys, standingOf } from "../standing.js";
+import { findStanding, standingKeys } from "../standing.js";
 import { type Guard, joined } from "./guard.js";
 import type { GatheredReply, SpaceSteps } from "./steps.js";
 
@@ -64,7 +64,7 @@ function* withoutLeftSpaces(
   );
   if ("type" in view) return view;
   const isLeft = (space: SpaceKey | undefined): space is SpaceKey =>
-    space !== undefined && standingOf(space, user, view.versionsOf).role === "none";
+    space !== undefined && findStanding(space, user, view.versionsOf).role === "none";
   const left = spaces.find(isLeft);
   if (left === undefined) return reply;
   // A device uses the reply's clock as its context, so it must see every key that it follows.

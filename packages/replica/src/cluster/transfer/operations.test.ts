@@ -2,7 +2,7 @@
 import { VersionVector } from "@vclock/clock";
 import { describe, expect, it } from "vitest";
 import { Cluster } from "../../../test/support/cluster.js";
-import { textOf, valueOf } from "../../../test/support/values.js";
+import { decodeText, valueOf } from "../../../test/support/values.js";
 import type { Flight } from "../../../test/support/world.js";
 
 describe("an operation (R-2)", () => {
@@ -96,7 +96,7 @@ describe("an operation (R-2)", () => {
     const sent = world.flights.flatMap(({ message }) =>
       message.type === "operations" ? message.operations : [],
     );
-    expect(sent.map(({ value }) => value && textOf(value))).toEqual(["kept"]);
+    expect(sent.map(({ value }) => value && decodeText(value))).toEqual(["kept"]);
   });
 
   it("that comes twice changes nothing", () => {

@@ -5,7 +5,7 @@ import { inspect } from "../../inspect.js";
 import { Table, tableRange } from "../../state/layout/keyspace.js";
 import { Cluster } from "../../../test/support/cluster.js";
 import { moveOn, STAGED } from "../../../test/support/transfers.js";
-import { textOf } from "../../../test/support/values.js";
+import { decodeText } from "../../../test/support/values.js";
 import type { Flight } from "../../../test/support/world.js";
 
 describe("a transfer in stages (R-4)", () => {
@@ -294,7 +294,7 @@ describe("while a transfer is put in place the containers are no cut (R-4, I-7)"
     expect(
       inspect(world.disk("s3"))
         ?.containers.get("k0")
-        ?.map(({ value }) => textOf(value)),
+        ?.map(({ value }) => decodeText(value)),
     ).toEqual(["new"]);
   }
 
@@ -317,7 +317,7 @@ describe("while a transfer is put in place the containers are no cut (R-4, I-7)"
     expect(world.answer(read)).toBeUndefined();
     while (world.hasBatch("s3")) world.commit("s3");
     const { versions, clock } = cluster.answered(read, "readReply");
-    expect(versions.map(({ value }) => textOf(value))).toEqual(["new"]);
+    expect(versions.map(({ value }) => decodeText(value))).toEqual(["new"]);
     expect(versions.every(({ dot }) => clock.covers(dot))).toBe(true);
   });
 

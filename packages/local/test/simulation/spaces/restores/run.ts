@@ -12,7 +12,7 @@ import { fail } from "../../history.js";
 import { Sites } from "../../sites.js";
 import { World } from "../../world.js";
 import { ANN, BOB, CARL, LINK_HASH, SPACE, SpaceEdge } from "../edge.js";
-import { OTHER_SPACE, textOf } from "../people.js";
+import { encodeText, OTHER_SPACE } from "../people.js";
 import type { SpaceCanary } from "../run.js";
 import { checkEnd, checkNotRejected, checkWithoutAdmins, heal } from "./checks.js";
 import { DORA, EVENTS, JON, LEA, type Member, RITA, SECOND_LINK, Team, WENDY } from "./team.js";
@@ -164,6 +164,6 @@ async function disturb(team: Team, members: readonly Member[]): Promise<void> {
 /** Bob reads the space, or opens his link, which must not count as the decision of an admin. */
 function pry(team: Team): void {
   const read = { type: "read", key: SPACE, page: { after: undefined, limit: 1_000 } };
-  const join = { type: "update", key: `${SPACE}join`, value: textOf("link") };
+  const join = { type: "update", key: `${SPACE}join`, value: encodeText("link") };
   team.clientOf(BOB).ask(team.world.random.pick([read, join]));
 }

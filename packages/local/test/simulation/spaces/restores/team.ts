@@ -6,7 +6,7 @@ import { lease, unfollow } from "../../../../src/device/prefixes.js";
 import type { StoredVersion } from "../../../../src/device/state.js";
 import type { World } from "../../world.js";
 import { ANN, BOB, CARL, SECRET, SPACE, type SpaceEdge } from "../edge.js";
-import { Client, OTHER_SPACE, Person, textOf } from "../people.js";
+import { Client, encodeText, OTHER_SPACE, Person } from "../people.js";
 
 export const WENDY = "app:wendy";
 export const RITA = "app:rita";
@@ -67,7 +67,7 @@ export class Member extends Person {
 
   /** Deletes the key if no text is given. */
   set(key: string, text: string | undefined): Promise<void> {
-    const value = text === undefined ? undefined : textOf(text);
+    const value = text === undefined ? undefined : encodeText(text);
     return this.engine.run((delta) => {
       edit(delta, [{ key, value, atMs: timeOf(delta.meta, this.#wallMs) }]);
     }, "edit");
@@ -132,7 +132,7 @@ export class Team {
   /** Repeats an update until the servers have confirmed it. */
   async update(user: string, key: string, text: string): Promise<void> {
     const replies: string[] = [];
-    const request = { type: "update", key, value: textOf(text), consistency: "quorum" };
+    const request = { type: "update", key, value: encodeText(text), consistency: "quorum" };
     while (!replies.includes("writeReply")) {
       this.clientOf(user).ask(request, ({ type }) => replies.push(type));
       await this.world.run(3_000, () => replies.includes("writeReply"));
