@@ -150,6 +150,7 @@ const layers = {
     "sync",
     "query",
     "storage",
+    "rules",
     "device",
   ],
   "packages/protocol/src": [
@@ -300,6 +301,30 @@ export function checkFoundation(file, source) {
     .map((target) => `${file}: a layer must use foundation/index.js, not ${target}`);
 }
 
+/** The files of the protocol that have the rules of records and spaces. */
+const modelFiles = /^packages\/protocol\/src\/(?:records\/|spaces\/|base\/space-key\.ts$)/;
+
+/** The names that a source text declares and exports. */
+export function exportedNames(source) {
+  const pattern = /^export (?:async |abstract )?(?:function\*?|const|class|interface|type) (\w+)/gm;
+  return [...source.matchAll(pattern)].map(([, name]) => name);
+}
+
+/**
+ * The rules of records and spaces that a file of the device imports from other packages, as
+ * messages. `checkLayers` keeps it from importing its own package's `rules/`.
+ *
+ * @param modelNames all that the protocol's `modelFiles` export
+ */
+export function checkDevice(file, source, modelNames) {
+  if (!file.startsWith("packages/local/src/device/") || isTestFile(file)) return [];
+  // With `*`, a file could use any name.
+  return [...source.matchAll(/^(?:import|export) ([^;"]*) from "@vclock\//gm)]
+    .flatMap(([, names]) => names.match(/\*|(?<!\bas )\b\w+/g) ?? [])
+    .filter((name) => name === "*" || modelNames.has(name))
+    .map((name) => `${file}: the device must not import ${name}; use a hook of device/rules.ts`);
+}
+
 /** The folders that have too many source files, as messages. */
 export function checkFolders(files) {
   const counts = new Map();
@@ -377,6 +402,11 @@ function checkTree() {
   const envOf = (pkg) =>
     tasks[pkg === undefined ? "//#test:scripts" : `${pkg.name}#test`]?.env ?? tasks.test.env;
   const sources = listFiles().filter((file) => /\.tsx?$/.test(file));
+  const modelNames = new Set(
+    sources
+      .filter((file) => modelFiles.test(file) && !isTestFile(file))
+      .flatMap((file) => exportedNames(readFileSync(`${root}/${file}`, "utf8"))),
+  );
   const problems = [
     ...checkRoot(),
     ...checkFolders(sources),
@@ -388,6 +418,7 @@ function checkTree() {
       return checkFile(file, source, pkg).concat(
         checkLayers(file, source),
         checkFoundation(file, source),
+        checkDevice(file, source, modelNames),
         variables,
       );
     }),

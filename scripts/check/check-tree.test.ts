@@ -1,11 +1,13 @@
 import { describe, expect, it } from "vitest";
 
 import {
+  checkDevice,
   checkFile,
   checkFolders,
   checkFoundation,
   checkLayers,
   checkVariables,
+  exportedNames,
   importsOf,
   isTestFile,
 } from "./check-tree.mjs";
@@ -126,6 +128,20 @@ it("lets the hooks import every layer, but nothing below the foundation", () => 
   expect(check("./records/api.js")).toEqual([]);
   expect(check("./files/use-file.js")).toEqual([]);
   expect(check("./device/key-order.js")).toHaveLength(1);
+});
+
+it("keeps the rules of records and spaces out of the device", () => {
+  const file = "packages/local/src/device/cut/a.ts";
+  const model = "export const JOIN = 1;\nexport function memberOf() {}\nexport interface Role {}";
+  const names = new Set(exportedNames(model));
+  const check = (imported: string, from = file) =>
+    checkDevice(from, `import ${imported} from "@vclock/protocol/internal";`, names);
+  for (const imported of ["{ JOIN }", "{\n  isWithin,\n  memberOf as who,\n}", "type { Role }"])
+    expect(check(imported)).toHaveLength(1);
+  expect(check("* as protocol")).toHaveLength(1);
+  expect(check("{ isWithin, tagOf as memberOf }")).toEqual([]);
+  expect(check("{ JOIN }", "packages/local/src/rules/a.ts")).toEqual([]);
+  expect(checkLayers(file, 'import { RULES } from "../../rules/index.js";')).toHaveLength(1);
 });
 
 it("imports go one way between the folders of the protocol", () => {

@@ -2,7 +2,7 @@
 import { isPlainObject } from "@vclock/protocol/internal";
 import { InvalidOptionError } from "@vclock/sdk";
 import { checkPrefix } from "@vclock/sdk/internal";
-import type { Moves } from "./device/outbox/move.js";
+import type { Moves } from "./rules/guest.js";
 
 const hint = 'For example: move: { "users/guest/": "users/ann/" }.';
 

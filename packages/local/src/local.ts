@@ -30,19 +30,20 @@ import type {
 } from "./api.js";
 import { checkMoves } from "./check-moves.js";
 import { checkOptions } from "./check-options.js";
-import { resend, startOver } from "./device/cut/lost.js";
 import { resendFiles } from "./device/files/uploaded.js";
 import { LargePrefixes } from "./device/large-prefixes.js";
-import { countUnsaved, destroy } from "./device/lifecycle.js";
-import { heldChanges } from "./device/membership/holds.js";
+import { destroy } from "./device/lifecycle.js";
 import { timeOf } from "./device/meta.js";
 import { notCounter } from "./device/outbox/check.js";
+import { findHeldChanges } from "./device/outbox/holds.js";
 import { allow, lease, PREFIXES_MAX, type PrefixState, unfollow } from "./device/prefixes.js";
 import type { StateChanges } from "./device/state.js";
 import { DeviceFoundation } from "./foundation/device-foundation.js";
 import { attachFoundation } from "./foundation/lookup.js";
 import { checkWithin } from "./foundation/writer.js";
 import { lostVersions, pendingChange, rejectedChange } from "./query/set-aside.js";
+import { resend, startOver } from "./rules/lost.js";
+import { countUnsaved } from "./rules/unsaved.js";
 import { randomId } from "./storage/database.js";
 import { Engine } from "./sync/engine.js";
 import { PendingChanges } from "./sync/pending.js";
@@ -245,7 +246,7 @@ export class LocalCopy implements Local {
 
   async pending(): Promise<readonly PendingChange[]> {
     const list = (delta: StateChanges): PendingChange[] => {
-      const held = heldChanges(delta);
+      const held = findHeldChanges(delta);
       const changes = this.#pending.list(delta);
       return changes.map((change) => pendingChange(delta.meta, change, held.get(change.serial)));
     };

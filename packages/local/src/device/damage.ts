@@ -3,11 +3,12 @@
  * @see SPEC.md D-17
  */
 import { CausalContext } from "@vclock/clock";
-import { isWithin, memberOf, spaceKeyOf } from "@vclock/protocol/internal";
+import { isWithin } from "@vclock/protocol/internal";
 import type { Pair } from "./key-order.js";
-import type { FileJob, Meta } from "./meta.js";
+import type { Meta } from "./meta.js";
 import { restored } from "./outbox/restore.js";
-import { reject, rejectUnsent } from "./outbox/outcome.js";
+import { reject } from "./outbox/outcome.js";
+import type { Rules } from "./rules.js";
 import { type StateChanges, type Failure, groupsOf, isEdited, type Row } from "./state.js";
 import { dotsOf } from "./view.js";
 
@@ -20,7 +21,7 @@ export const Loss = {
   steps: 2,
   /** Changes, lost versions or jobs for files, which only this device had. */
   changes: 3,
-  /** Changes to the members of a space. */
+  /** Changes of roles, on which later changes may rely. */
   members: 4,
 } as const;
 export type Loss = (typeof Loss)[keyof typeof Loss];
@@ -42,9 +43,9 @@ export function worst(a: Loss, b: Loss): Loss {
 }
 
 /** What the device loses with these rows of a patch. */
-export function lossOf(rows: readonly Pair<Row>[]): Loss {
+export function classifyLoss(rows: readonly Pair<Row>[], rules: Rules): Loss {
   const edited = rows.filter(([, row]) => isEdited(row));
-  if (edited.some(([key]) => memberOf(key) !== undefined)) return Loss.members;
+  if (edited.some(([key]) => rules.classifyKey(key).roleHolder !== undefined)) return Loss.members;
   return edited.length > 0 ? Loss.changes : Loss.steps;
 }
 
@@ -72,7 +73,7 @@ export function recover(delta: StateChanges, { loss, push }: Damage): void {
   restored(delta);
   for (const group of Array.from(groupsOf(delta.unsent())))
     if (group.length < group[0].group[1]) reject(delta, group, INCOMPLETE);
-  if (loss >= Loss.members) holdSpaces(delta);
+  if (loss >= Loss.members) delta.rules.afterDamage(delta, INCOMPLETE);
 }
 
 /**
@@ -99,13 +100,4 @@ function lastSerial(delta: StateChanges): number {
     for (const { serial } of [...changes, ...rejected, ...lost]) last = Math.max(last, serial);
   }
   return last;
-}
-
-/** The lost change may have removed a member, who must not read what followed it. */
-function holdSpaces(delta: StateChanges): void {
-  const isData = (key: string): boolean =>
-    spaceKeyOf(key) !== undefined && memberOf(key) === undefined;
-  rejectUnsent(delta, isData, INCOMPLETE);
-  const bar = (job: FileJob): FileJob => (job.after.length > 0 ? { ...job, isBarred: true } : job);
-  delta.setMeta({ files: delta.meta.files.map(bar) });
 }

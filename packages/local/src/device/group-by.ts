@@ -12,3 +12,10 @@ export function groupBy<Item, Name>(
   }
   return groups;
 }
+
+/** The list of a key, which is added if there is none. */
+export function listIn<Key, Item>(lists: Map<Key, Item[]>, key: Key): Item[] {
+  const list = lists.get(key) ?? [];
+  lists.set(key, list);
+  return list;
+}

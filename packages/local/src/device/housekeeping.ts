@@ -6,13 +6,12 @@
  */
 import { CausalContext, VersionVector } from "@vclock/clock";
 import type { DeleteRequest, KeyChange, UpdateRequest } from "@vclock/protocol";
-import { isWithin, spaceKeyOf } from "@vclock/protocol/internal";
+import { isWithin } from "@vclock/protocol/internal";
 import { assert } from "./assert.js";
 import type { Request } from "./machine/connector.js";
-import { isHeld } from "./membership/holds.js";
 import { type Meta, sessionOf } from "./meta.js";
-import { isRemoval } from "./outbox/removals.js";
-import type { State } from "./state.js";
+import { isHeld } from "./outbox/holds.js";
+import { type State, StateChanges } from "./state.js";
 import { afterForks, dotsOf } from "./view.js";
 
 export type NextRequest =
@@ -39,7 +38,7 @@ export class HousekeepingJob {
     const keys = changes.map(({ key }) => key);
     // A hold can last for days.
     if (keys.some((key) => isHeld(state, key))) return { type: "drop" };
-    if (hasPendingRemoval(state, keys)) return { type: "wait" };
+    if (hasPendingBarrier(state, keys)) return { type: "wait" };
 
     const [first, ...others] = changes.map((change) => withConfirmedDots(state, change));
     assert(first !== undefined, "housekeeping has no changes");
@@ -62,12 +61,15 @@ export class HousekeepingJob {
   }
 }
 
-/** Whether the outbox has the removal of a member from the space of one of these keys. */
-export function hasPendingRemoval(state: State, keys: readonly string[]): boolean {
-  const spaces = new Set(keys.map((key) => spaceKeyOf(key)?.space));
-  return [...state.editedMembers]
-    .filter((key) => spaces.has(spaceKeyOf(key)?.space))
-    .some((key) => state.row(key).changes.some((change) => isRemoval(state.meta, change)));
+/** Whether the outbox has a barrier in the scope of one of these keys. */
+export function hasPendingBarrier(state: State, keys: readonly string[]): boolean {
+  const { rules } = state;
+  const delta = new StateChanges(state);
+  const scopes = new Set(keys.map((key) => rules.classifyKey(key).scope));
+  return [...state.editedAccessKeys]
+    .filter((key) => scopes.has(rules.classifyKey(key).scope))
+    .flatMap((key) => state.row(key).changes)
+    .some((change) => rules.classifyChange(delta, change).isBarrier);
 }
 
 /** Narrows a context to the versions of the cut that it covers. */

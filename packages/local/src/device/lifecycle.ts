@@ -1,6 +1,5 @@
 /** The steps that open and destroy a copy. @see SPEC.md D-7, D-14 */
 import { CausalContext } from "@vclock/clock";
-import { lostOf } from "./cut/lost.js";
 import { failureOf } from "./failure.js";
 import { firstMeta } from "./meta.js";
 import { bytesOf, excessOf } from "./outbox/check.js";
@@ -29,13 +28,6 @@ export function open(delta: StateChanges, valueBytesMax: number): void {
   separateUnsent(delta);
 }
 
-/** How many changes, versions and files of the user exist only on this device. */
-export function countUnsaved(delta: StateChanges): number {
-  const lost = lostOf(delta).filter(({ isOwn }) => isOwn);
-  const changes = delta.list("changes").filter(({ writeBack }) => writeBack?.by !== "bystander");
-  return [changes, delta.list("rejected"), lost, delta.meta.files].flat().length;
-}
-
 /**
  * Replaces the copy with an empty one that names it, so that other tabs notice the destruction.
  * @param id random
@@ -43,6 +35,7 @@ export function countUnsaved(delta: StateChanges): number {
 export function destroy(delta: StateChanges, id: string): void {
   const { destroyed, node } = delta.meta;
   for (const key of delta.keys()) delta.setRow(key, NO_ROW);
-  delta.meta = { ...firstMeta(id), destroyed: [...destroyed, node].slice(-DESTROYED_MAX) };
+  const first = firstMeta(id, delta.rules.firstMeta);
+  delta.meta = { ...first, destroyed: [...destroyed, node].slice(-DESTROYED_MAX) };
   delta.purges = true;
 }

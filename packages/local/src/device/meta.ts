@@ -1,6 +1,6 @@
-/** What a device stores beside its rows. */
+/** What a device stores beside its rows. The rules store more fields in the same object. */
 import { type Dot, type NodeId, VersionVector } from "@vclock/clock";
-import type { Receipt, Value } from "@vclock/protocol";
+import type { Receipt } from "@vclock/protocol";
 
 export interface Meta {
   /** The node of local dots. It never reaches a server. */
@@ -43,10 +43,6 @@ export interface Meta {
    * The last time that the servers refused to take back a lost version, and how often they have.
    */
   readonly notTakenBack?: NotTakenBack | undefined;
-  /** The prefixes of collections, whose records the device rescues; the newest last (C-6). */
-  readonly collections?: readonly string[] | undefined;
-  /** The latest step-downs that this device has sent. Earlier releases ignore them. */
-  readonly spaceStates?: readonly SpaceState[] | undefined;
 
   readonly writer: string;
   /** The number of the last push, and whether it still lacks a reply. */
@@ -89,11 +85,6 @@ export interface FileSweep extends Pick<FileJob, "file" | "owner" | "resets"> {
   readonly atMs: number;
   /** When it was first deleted, in the servers' time. */
   readonly deletedAtMs?: number | undefined;
-}
-
-export interface SpaceState {
-  readonly key: string;
-  readonly version: { dot: Dot; value: Value; writtenAtMs: number; user: string | undefined };
 }
 
 export interface NotTakenBack {
@@ -214,8 +205,11 @@ export interface Witness {
   readonly atMs: number;
 }
 
-/** @param id random, and different for each device */
-export function firstMeta(id: string): Meta {
+/**
+ * @param id random, and different for each device
+ * @param ofRules the `firstMeta` of the rules
+ */
+export function firstMeta(id: string, ofRules: object = {}): Meta {
   const { empty } = VersionVector;
   return {
     node: `local~${id}` as NodeId,
@@ -237,8 +231,7 @@ export function firstMeta(id: string): Meta {
     forks: [],
     resets: 0,
     lostCount: 0,
-    collections: [],
-    spaceStates: [],
+    ...ofRules,
     writer: id,
     push: 0,
     repeats: [],

@@ -1,7 +1,5 @@
 /** Which prefixes a device copies, and the state of each. @see SPEC.md D-9 */
-import { DEVICE_PREFIXES_MAX, isMembership, isWithin, MEMBERS } from "@vclock/protocol/internal";
-import { barUploads } from "./files/jobs.js";
-import { holdOn, holdsOf } from "./membership/holds.js";
+import { DEVICE_PREFIXES_MAX, isWithin } from "@vclock/protocol/internal";
 import { type Meta, type Refused, wantedOf, union } from "./meta.js";
 import { rejectUnsent, settle } from "./outbox/outcome.js";
 import type { StateChanges, Failure } from "./state.js";
@@ -148,19 +146,9 @@ function want(
     refused: delta.meta.refused.filter(({ prefix }) => wanted.includes(prefix)),
   });
   const isDropped = (key: string): boolean => isWithin(dropped, key) && !isWithin(wanted, key);
-  rejectHeld(delta, isDropped);
+  delta.rules.beforeUnfollow(delta, isDropped);
   removeData(delta, isDropped);
   settle(delta);
-}
-
-/** Without the members of a space, the device would never learn that its hold is over. */
-function rejectHeld(delta: StateChanges, isDropped: (key: string) => boolean): void {
-  const holds = holdsOf(delta);
-  for (const [space, hold] of holds) {
-    if (!isDropped(space + MEMBERS)) continue;
-    rejectUnsent(delta, (key) => holdOn(holds, key) === hold, hold);
-    barUploads(delta, ({ file }) => holdOn(holds, file.key) === hold);
-  }
 }
 
 /**
@@ -171,10 +159,11 @@ function removeData(delta: StateChanges, isMeant: (key: string) => boolean): boo
   const { owner, cuts } = delta.meta;
   let isAny = false;
   for (const key of delta.keys()) {
+    if (!isMeant(key)) continue;
     const { versions, lost: all } = delta.row(key);
     const own = all.filter(({ version, isSpare }) => !isSpare && version.user === owner.user);
-    const lost = isMembership(key) ? [] : own;
-    if (!isMeant(key) || (versions.length === 0 && lost.length === all.length)) continue;
+    const lost = delta.rules.classifyKey(key).isAccessKey ? [] : own;
+    if (versions.length === 0 && lost.length === all.length) continue;
     delta.setRow(key, { versions: [], lost });
     isAny = true;
   }

@@ -9,11 +9,12 @@
  */
 import type { CausalContext, Dot } from "@vclock/clock";
 import type { Value, Version } from "@vclock/protocol";
-import { isMembership } from "@vclock/protocol/internal";
 import { assert } from "./assert.js";
 import type { Pair } from "./key-order.js";
 import type { Meta, Moment, Span } from "./meta.js";
 import { PagedMap, type Pages } from "./paged-map.js";
+// oxlint-disable-next-line import/no-cycle -- only types: a state has rules, which take a state
+import type { Rules } from "./rules.js";
 
 /** A version in the cut. */
 export interface StoredVersion extends Pick<Version, "dot" | "value"> {
@@ -63,16 +64,15 @@ export interface Edit {
 }
 
 export interface WriteBack {
-  /**
-   * Decides what a refusal does. An `undo` is rejected, like any change of the user. A `resend`
-   * returns to the lost versions. The others are dropped: a `rescue`, and a `copy` that completes
-   * the record of a resend, because the device still has their values; and a rescue by a
-   * `bystander`, who has made neither the edit nor the delete. A `restriction` lowers access to a
-   * space again, and stays among the lost versions until it is confirmed.
-   */
-  readonly by: "undo" | "resend" | "copy" | "rescue" | "bystander" | "restriction";
+  /** `undo` for a change of the user. The rules name their own reasons for all others. */
+  readonly by: string;
   /** Who wrote the value first, if that is known. */
   readonly user?: string | undefined;
+}
+
+/** Whether the library writes an earlier value again by itself. Such a change is never rejected. */
+export function isLibraryWriteBack({ writeBack }: Edit): boolean {
+  return writeBack !== undefined && writeBack.by !== "undo";
 }
 
 /** An edit in the outbox. */
@@ -118,20 +118,16 @@ export interface Rejected extends Change {
   readonly error: Failure;
 }
 
-/** A version that the servers no longer have. */
+/** A version that the servers no longer have. The rules may store more fields in it. */
 export interface Lost {
   readonly serial: number;
   readonly version: StoredVersion;
   /** The versions that came back in its place, which it had replaced. */
   readonly context: CausalContext;
-  /** Whether it is kept only in case its record needs it. See `cut/spares.ts`. */
+  /** Whether it is no loss, but a deleted value that the rules keep in case they need it. */
   readonly isSpare?: boolean | undefined;
   /** Whether a pending change replaces it. It counts as lost only if that change fails. */
   readonly isReplaced?: boolean | undefined;
-  /** Whether it is a role that the member has chosen, by joining or leaving. */
-  readonly isChoice?: boolean | undefined;
-  /** Whether it is an invitation that has come back: the servers have lost its delete. */
-  readonly isWithdrawn?: boolean | undefined;
 }
 
 /** Everything about one key. */
@@ -166,8 +162,8 @@ export class State {
   readonly rows: PagedMap<Row>;
   /** The keys with pending or rejected changes, or with lost versions. */
   readonly edited: Set<string> = new Set();
-  /** The edited keys that decide who may do what in a space. */
-  readonly editedMembers: Set<string> = new Set();
+  /** Those of them that decide who may do what. */
+  readonly editedAccessKeys: Set<string> = new Set();
   /** The changes of the outbox that are in no push, and the others, by their serials. */
   readonly unsent: Map<number, Change> = new Map();
   readonly sent: Map<number, Change> = new Map();
@@ -179,6 +175,7 @@ export class State {
   /** @param pages none of their rows may be edited */
   constructor(
     public meta: Meta,
+    readonly rules: Rules,
     pages: Pages<Row> = [],
   ) {
     this.rows = new PagedMap(pages, NO_ROW);
@@ -210,7 +207,7 @@ export class State {
         this.#mergedCount -= merged?.others.length ?? 0;
       }
       this.rejectedCount -= rejected.length;
-      this.editedMembers.delete(key);
+      this.editedAccessKeys.delete(key);
     }
     for (const [key, row] of rows) {
       for (const change of row.changes) {
@@ -221,7 +218,7 @@ export class State {
       }
       this.rejectedCount += row.rejected.length;
       if (isEdited(row)) this.edited.add(key);
-      if (isEdited(row) && isMembership(key)) this.editedMembers.add(key);
+      if (isEdited(row) && this.rules.classifyKey(key).isAccessKey) this.editedAccessKeys.add(key);
       this.rows.set(key, isEdited(row) || row.versions.length > 0 ? row : NO_ROW);
     }
   }
@@ -247,6 +244,10 @@ export class StateChanges implements Patch {
     this.meta = base.meta;
   }
 
+  get rules(): Rules {
+    return this.base.rules;
+  }
+
   get isChanged(): boolean {
     return this.meta !== this.base.meta || this.rows.size > 0;
   }
@@ -260,10 +261,11 @@ export class StateChanges implements Patch {
     return new Set([...this.base.edited, ...this.rows.keys()]);
   }
 
-  /** Like {@link editedKeys}, for the keys that decide who may do what in a space. */
-  membershipKeys(): Set<string> {
-    const keys = new Set(this.base.editedMembers);
-    for (const [key, row] of this.rows) if (isEdited(row) && isMembership(key)) keys.add(key);
+  /** Like {@link editedKeys}, for the keys that decide who may do what. */
+  accessKeys(): Set<string> {
+    const keys = new Set(this.base.editedAccessKeys);
+    for (const [key, row] of this.rows)
+      if (isEdited(row) && this.rules.classifyKey(key).isAccessKey) keys.add(key);
     return keys;
   }
 
@@ -271,7 +273,8 @@ export class StateChanges implements Patch {
     return this.rows.get(key) ?? this.base.row(key);
   }
 
-  setMeta(fields: Partial<Meta>): void {
+  /** The rules pass the type that has their own fields. */
+  setMeta<Fields extends Meta = Meta>(fields: Partial<NoInfer<Fields>>): void {
     this.meta = { ...this.meta, ...fields };
   }
 
@@ -316,6 +319,14 @@ export class StateChanges implements Patch {
       const change = stored && !this.rows.has(stored.key) ? stored : own.get(serial);
       if (change !== undefined && change.push === undefined) yield change;
     }
+  }
+
+  /** The changes of access keys that are in no push, oldest first. */
+  unsentAccessChanges(): Change[] {
+    return [...this.accessKeys()]
+      .flatMap((key) => this.row(key).changes)
+      .filter(({ push }) => push === undefined)
+      .sort(bySerial);
   }
 
   #own(): Change[] {

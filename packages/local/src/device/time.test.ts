@@ -1,5 +1,6 @@
 /** What the stories of `test/simulation/time.long.test.ts` do not reach. */
 import { expect, it } from "vitest";
+import { RULES } from "../rules/index.js";
 import { firstMeta } from "./meta.js";
 import { type Asked, Calls } from "./outbox/calls.js";
 import { adopt } from "./outbox/restore.js";
@@ -11,7 +12,7 @@ const HOUR_MS = 3_600_000;
 
 /** It has synced at hour 100. */
 function deviceOf() {
-  const state = new State(firstMeta("id"));
+  const state = new State(firstMeta("id"), RULES);
   const hours = { now: 100, ahead: 0 };
   const now = () => ({
     clock: "tab",

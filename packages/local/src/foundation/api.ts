@@ -8,7 +8,7 @@ import type { Dot, VersionVector } from "@vclock/clock";
 import type { Value } from "@vclock/protocol";
 import type { LocalWriteOptions, LocalWritten } from "../api.js";
 import type { Range } from "../device/key-order.js";
-import type { LostRole } from "../device/membership/review.js";
+import type { LostRole } from "../rules/spaces/review.js";
 import type { Undone } from "../device/outbox/traces.js";
 import type { Outcome } from "../device/outbox/tracking.js";
 import type { Page } from "../query/reader.js";

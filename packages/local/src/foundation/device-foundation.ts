@@ -2,21 +2,22 @@
 import type { Dot, VersionVector } from "@vclock/clock";
 import type { Values } from "@vclock/sdk/internal";
 import type { LocalWriteOptions } from "../api.js";
-import { lostOf, resendVersions } from "../device/cut/lost.js";
-import { rescueAsBystander } from "../device/cut/rescue.js";
 import { failureOf } from "../device/failure.js";
-import { hasPendingRemoval } from "../device/housekeeping.js";
+import { hasPendingBarrier } from "../device/housekeeping.js";
 import type { Range } from "../device/key-order.js";
-import { isHeld } from "../device/membership/holds.js";
-import { type LostRole, lostRolesOf } from "../device/membership/review.js";
 import { sessionOf, timeOf } from "../device/meta.js";
 import { fitsOneRequest } from "../device/outbox/check.js";
-import { cancelDelete, withdraw } from "../device/outbox/discard.js";
+import { withdraw } from "../device/outbox/discard.js";
+import { isHeld } from "../device/outbox/holds.js";
 import { type Undone, undoneIn } from "../device/outbox/traces.js";
-import { declareCollection, needsDeclaring } from "../device/records.js";
 import type { StateChanges } from "../device/state.js";
 import { versionsOf } from "../device/view.js";
 import { type Page, Reader } from "../query/reader.js";
+import { listLost, resendVersions } from "../rules/lost.js";
+import { cancelDelete } from "../rules/records/cancel-delete.js";
+import { declareCollection, needsDeclaring } from "../rules/records/collections.js";
+import { rescueAsBystander } from "../rules/records/rescue.js";
+import { listLostRoles, type LostRole } from "../rules/spaces/review.js";
 import type { StepKind } from "../storage/database.js";
 import { UnloadNotes } from "../storage/unload-notes.js";
 import type { Engine } from "../sync/engine.js";
@@ -91,7 +92,7 @@ export class DeviceFoundation implements Foundation {
   async awaitsRemoval(key: string): Promise<boolean> {
     await this.stored();
     const { state } = this.engine;
-    return hasPendingRemoval(state, [key]) || isHeld(state, key);
+    return hasPendingBarrier(state, [key]) || isHeld(state, key);
   }
 
   beforeClose(job: () => Promise<void>): () => void {
@@ -159,14 +160,14 @@ export class DeviceFoundation implements Foundation {
   async resend(ids: readonly number[]): Promise<void> {
     const wanted = new Set(ids);
     await this.step((delta) => {
-      const chosen = lostOf(delta).filter(({ serial }) => wanted.has(serial));
+      const chosen = listLost(delta).filter(({ serial }) => wanted.has(serial));
       resendVersions(delta, chosen, timeOf(delta.meta, this.now().wallMs));
     }, "edit");
   }
 
   async lostRoles(space: string): Promise<readonly LostRole[]> {
     await this.stored();
-    return this.engine.run((delta) => lostRolesOf(delta, space), "sync");
+    return this.engine.run((delta) => listLostRoles(delta, space), "sync");
   }
 
   declareCollection(prefix: string, isEdited: boolean): void {

@@ -20,7 +20,7 @@ import {
 } from "../device/files/jobs.js";
 import { checksOf } from "../device/files/tasks.js";
 import { type Meta, sessionOf, wantedOf } from "../device/meta.js";
-import { movedKey } from "../device/outbox/move.js";
+import { movedKey } from "../rules/guest.js";
 import { subjectOf } from "../device/owner.js";
 import { StateChanges } from "../device/state.js";
 import { fileStorageOf } from "../storage/file-storages.js";
@@ -88,7 +88,7 @@ export class DeviceFileQueue implements FileQueue {
   }
 
   mayKeep(key: string): boolean {
-    return mayKeep(this.#engine.state.meta, key);
+    return mayKeep(this.#engine.state, key);
   }
 
   onChange(listener: (change: QueueChange) => void): void {

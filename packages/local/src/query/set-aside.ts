@@ -3,9 +3,9 @@ import type { Dot } from "@vclock/clock";
 import type { Value } from "@vclock/protocol";
 import { decodeVersion } from "@vclock/sdk";
 import type { LostVersion, PendingChange, RejectedChange } from "../api.js";
-import { lostOf } from "../device/cut/lost.js";
 import { localDot, type Meta } from "../device/meta.js";
 import type { Change, StateChanges, Failure, Rejected } from "../device/state.js";
+import { listLost } from "../rules/lost.js";
 
 export function rejectedChange(meta: Meta, change: Rejected): RejectedChange {
   return { ...pendingChange(meta, change), error: change.error };
@@ -22,7 +22,7 @@ export function pendingChange(meta: Meta, change: Change, hold?: Failure): Pendi
 }
 
 export function lostVersions(delta: StateChanges): LostVersion[] {
-  return lostOf(delta).map(({ serial: id, key, version, isOwn }) => {
+  return listLost(delta).map(({ serial: id, key, version, isOwn }) => {
     const { dot, value, writtenAtMs, user } = version;
     const writtenAt = writtenAtMs === undefined ? undefined : new Date(writtenAtMs);
     return { id, key, value: decoded(dot, value), writtenAt, user, isOwn };

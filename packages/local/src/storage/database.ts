@@ -12,6 +12,7 @@ import { byKey, merged, type Pair } from "../device/key-order.js";
 import { firstMeta } from "../device/meta.js";
 import { isSameBytes } from "../device/same-bytes.js";
 import { StateChanges, type Row, State } from "../device/state.js";
+import { RULES } from "../rules/index.js";
 import { type Decoded, stateIn } from "./entry.js";
 import { Log, type Outcome } from "./log.js";
 import { Packer } from "./packer.js";
@@ -64,7 +65,7 @@ export function randomId(): string {
 }
 
 export class Database {
-  state: State = new State(firstMeta(randomId()));
+  state: State = new State(firstMeta(randomId(), RULES.firstMeta), RULES);
   /** Set once a later release has taken over the storage. */
   outdated: VclockError | undefined;
   readonly #storage: DeviceStorage;

@@ -4,11 +4,12 @@
  */
 import { hashOf } from "@vclock/protocol";
 import { unpackViews } from "@vclock/protocol/internal";
-import { Loss, lossOf, worst } from "../device/damage.js";
+import { classifyLoss, Loss, worst } from "../device/damage.js";
 import type { Pair } from "../device/key-order.js";
 import type { Meta } from "../device/meta.js";
 import type { Pages } from "../device/paged-map.js";
 import { type Row, State } from "../device/state.js";
+import { RULES } from "../rules/index.js";
 import { type Section, type Summary, unwrap, wrap } from "./envelope.js";
 import {
   checkFormat,
@@ -51,7 +52,7 @@ export interface Decoded extends Entry {
 
 /** The state in an entry that replaces the earlier ones. */
 export function stateIn({ meta, rows, others = [], pages }: Entry): State {
-  const state = new State(meta, pages);
+  const state = new State(meta, RULES, pages);
   state.apply({ meta, rows: others.concat(rows) });
   return state;
 }
@@ -110,7 +111,7 @@ async function sectionsOf(rows: readonly Pair<Row>[], packer: Packer): Promise<S
     let end = start + Math.ceil(rows.length / SMALL_PAGES_MAX);
     while (end < rows.length && groupAt(end) === groupAt(end - 1)) end++;
     for (const [, { bytes, pairs }] of await packer.pack(rows.slice(start, end), true)) {
-      const loss = lossOf(pairs);
+      const loss = classifyLoss(pairs, RULES);
       const keyHashes = loss >= Loss.changes ? pairs.map(([key]) => hashOf(key)) : [];
       sections.push({ bytes, loss, keyHashes });
     }

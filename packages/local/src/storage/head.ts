@@ -3,6 +3,7 @@ import { VersionVector } from "@vclock/clock";
 import { packValue } from "@vclock/protocol";
 import { omitUndefined } from "@vclock/sdk/internal";
 import { firstMeta, type Meta } from "../device/meta.js";
+import { RULES } from "../rules/index.js";
 import { outdatedError } from "./storage.js";
 
 /**
@@ -59,7 +60,8 @@ function fromFormat1({
   ...meta
 }: Meta & { readonly prefixes?: readonly string[] }): Meta {
   const opened = prefixes.map((prefix) => ({ prefix, atMs: 0 }));
-  return { ...firstMeta(""), ...meta, serial: Math.max(meta.serial, 1), seen: meta.clock, opened };
+  const first = firstMeta("", RULES.firstMeta);
+  return { ...first, ...meta, serial: Math.max(meta.serial, 1), seen: meta.clock, opened };
 }
 
 /** Converts the clocks that a meta has. */

@@ -16,7 +16,7 @@ import { destroy, open } from "../device/lifecycle.js";
 import type { Effects, Input, MachineConfig, SyncStatus } from "../device/machine/io.js";
 import { Machine } from "../device/machine/machine.js";
 import { union } from "../device/meta.js";
-import { moveChanges, type Moves } from "../device/outbox/move.js";
+import { moveChanges, type Moves } from "../rules/guest.js";
 import { isLeaseDue, lease } from "../device/prefixes.js";
 import type { StateChanges, Failure, Row, State } from "../device/state.js";
 import { Database, randomId, type StepKind } from "../storage/database.js";

@@ -6,7 +6,7 @@ import { isEqual } from "@vclock/sdk/internal";
 import type { LocalEvent, LocalStatus } from "../api.js";
 import type { Pair } from "../device/key-order.js";
 import type { SyncStatus } from "../device/machine/io.js";
-import { firstHold } from "../device/membership/holds.js";
+import { findFirstHold } from "../device/outbox/holds.js";
 import type { Meta } from "../device/meta.js";
 import { ANONYMOUS } from "../device/owner.js";
 import { faultOf, type PrefixState, stateOf } from "../device/prefixes.js";
@@ -75,7 +75,7 @@ export class Monitor {
     const syncedAt = meta.syncedAtMs === undefined ? undefined : new Date(meta.syncedAtMs);
     const error =
       syncStatus.error ??
-      firstHold(state) ??
+      findFirstHold(state) ??
       faultOf(
         meta,
         prefixes.filter((each) => !meta.followed.includes(each)),

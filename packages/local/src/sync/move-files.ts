@@ -2,7 +2,7 @@
 import { KEY_BYTES_MAX, utf8Length } from "@vclock/protocol";
 import { contentName, generationOf, NEW_FILE_MS } from "../device/files/keeping.js";
 import type { FileJob, Meta } from "../device/meta.js";
-import { movedKey, type Moves } from "../device/outbox/move.js";
+import { movedKey, type Moves } from "../rules/guest.js";
 import { fileStorageOf } from "../storage/file-storages.js";
 import type { DeviceStorage } from "../storage/storage.js";
 

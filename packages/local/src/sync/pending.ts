@@ -1,8 +1,9 @@
 /** Lists pending changes, and discards them while any tab may be sending them. */
 import { BadRequestError } from "@vclock/sdk";
-import { discard, type DiscardResult, pendingOf } from "../device/outbox/discard.js";
+import { discard, type DiscardResult } from "../device/outbox/discard.js";
 import { findDiscarded } from "../device/outbox/traces.js";
 import type { Change, StateChanges } from "../device/state.js";
+import { listPending } from "../rules/unsaved.js";
 import type { Engine } from "./engine.js";
 
 const POLL_MS = 50;
@@ -24,7 +25,7 @@ export class PendingChanges {
   }
 
   list(delta: StateChanges): Change[] {
-    const changes = pendingOf(delta);
+    const changes = listPending(delta);
     for (const { serial, key } of changes) this.#listed.set(serial, key);
     for (const serial of this.#listed.keys()) {
       if (this.#listed.size <= LISTED_MAX) break;

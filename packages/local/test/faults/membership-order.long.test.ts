@@ -11,6 +11,7 @@ import { acknowledged } from "../../src/device/outbox/outcome.js";
 import { inFlight, nextPush } from "../../src/device/outbox/push.js";
 import { nextAttempt } from "../../src/device/outbox/quota.js";
 import { type Change, StateChanges, State } from "../../src/device/state.js";
+import { RULES } from "../../src/rules/index.js";
 
 const SPACE = "spaces/{app:ann/a}/";
 const OPTIONS = { parts: 1, bytesMax: 1e6, changesMax: 100, nowMs: 0, random: 0 };
@@ -32,7 +33,7 @@ function outboxOf(texts: Record<string, string | undefined>): StateChanges {
     followed: [SPACE],
     copied: [SPACE],
   };
-  const delta = new StateChanges(new State(meta));
+  const delta = new StateChanges(new State(meta, RULES));
   for (const [path, text] of Object.entries(texts))
     edit(delta, [{ key: SPACE + path, value: text ? textValue(text) : undefined, atMs: 0 }]);
   return delta;

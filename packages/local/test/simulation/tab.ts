@@ -4,7 +4,7 @@ import { VALUE_BYTES_MAX } from "@vclock/protocol";
 import { isWithin } from "@vclock/protocol/internal";
 import { StoreFullError } from "@vclock/sdk";
 import { Violation } from "@vclock/simulation";
-import { resend } from "../../src/device/cut/lost.js";
+import { resend } from "../../src/rules/lost.js";
 import { type Meta, timeOf } from "../../src/device/meta.js";
 import { type Asked, Calls } from "../../src/device/outbox/calls.js";
 import { checkEdits } from "../../src/device/outbox/check.js";

@@ -1,6 +1,7 @@
 import { type NodeId, VersionVector } from "@vclock/clock";
 import { ValueTag } from "@vclock/protocol";
 import { expect, it } from "vitest";
+import { RULES } from "../../rules/index.js";
 import { firstMeta } from "../meta.js";
 import { StateChanges, State, type StoredVersion } from "../state.js";
 import { safeOf } from "./compare.js";
@@ -10,7 +11,10 @@ it("a version after a lost receipt does not prove that earlier dots survived a r
   const node = "s1~00000001" as NodeId;
   const clock = VersionVector.empty.with(node, 8);
   const witness = { number: 1, dot: { node, counter: 7 }, key: "a/own", atMs: 0 };
-  const state = new State({ ...firstMeta("id"), clock, seen: clock, copied: ["a/"], witness });
+  const state = new State(
+    { ...firstMeta("id"), clock, seen: clock, copied: ["a/"], witness },
+    RULES,
+  );
   const delta = new StateChanges(state);
   const value = { tag: ValueTag.msgpack, bytes: Uint8Array.of(1) };
   for (const counter of [3, 8])
@@ -30,7 +34,7 @@ it.each([
 ])("finds the dots that survived a rollback if %s", (_, fresh, last) => {
   const node = "s1~00000001" as NodeId;
   const clock = VersionVector.empty.with(node, 9);
-  const state = new State({ ...firstMeta("id"), clock, seen: clock, copied: ["a/"] });
+  const state = new State({ ...firstMeta("id"), clock, seen: clock, copied: ["a/"] }, RULES);
   const delta = new StateChanges(state);
   const value = { tag: ValueTag.msgpack, bytes: Uint8Array.of(1) };
   const versionAt = (counter: number): StoredVersion => ({ dot: { node, counter }, value });

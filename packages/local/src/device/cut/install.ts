@@ -4,20 +4,17 @@ import type { Receipt } from "@vclock/protocol";
 import { isWithin } from "@vclock/protocol/internal";
 import { assert } from "../assert.js";
 import { resendFiles } from "../files/uploaded.js";
-import { reviewMembership } from "../membership/review.js";
+import type { Pair } from "../key-order.js";
 import { activeOf, timeOf } from "../meta.js";
 import { noticeRestore, type RestoreEvidence } from "../outbox/restore.js";
 import { edit } from "../outbox/edit.js";
 import { confirm, settle } from "../outbox/outcome.js";
 import { endLeases } from "../prefixes.js";
-import type { StoredVersion, StateChanges } from "../state.js";
+import type { Row, StoredVersion, StateChanges } from "../state.js";
 import { correctTime, type Reading } from "../time.js";
 import { compare, isIn, isSameVersion, safeOf } from "./compare.js";
-import { forgetFound, fork, resend, reset } from "./lost.js";
+import { forgetFound, fork, reset } from "./lost.js";
 import type { Pull } from "./pull.js";
-import { RowsOfRecords } from "./removed.js";
-import { rescueAfterPull } from "./rescue.js";
-import { forgetSpares, keepSparesAfterPull } from "./spares.js";
 
 const RUNS_MAX = 32;
 
@@ -76,13 +73,14 @@ export function install(
   const replaced = installRows(delta, pull);
   const sent = delta.sent().filter(({ isCopied }) => !isCopied);
   takeReceipts(delta, pull, options, nowMs);
-  replaced.addArrived(delta, sent);
-  // A resend and a rescue both use the spares, and a record that is resent needs no rescue.
-  keepSparesAfterPull(delta, replaced, nowMs);
-  if (isReset && options.resends) resend(delta, nowMs);
-  rescueAfterPull(delta, replaced, nowMs);
-  reviewMembership(delta, pull.overlay.rows.keys());
-  forgetSpares(delta);
+  const shouldResend = isReset && options.resends;
+  delta.rules.afterPull(delta, {
+    keys: pull.overlay.rows.keys(),
+    replaced,
+    sent,
+    shouldResend,
+    nowMs,
+  });
   // The servers can lose files without a reset, because the cut does not have their keys.
   if (options.resends && delta.meta.forks !== before.forks) resendFiles(delta);
   if (options.reading !== undefined) correctTime(delta, options.reading);
@@ -98,8 +96,8 @@ function loseSetAside({ overlay, prefixes }: Pull, kept: VersionVector): void {
   overlay.remove([""], (each, key) => !isWithin(prefixes, key) && !isIn(kept, each));
 }
 
-/** @returns the earlier rows of the records that have changed */
-function installRows(delta: StateChanges, { overlay, prefixes, runs: more }: Pull): RowsOfRecords {
+/** @returns the rows that have changed, as they were before */
+function installRows(delta: StateChanges, { overlay, prefixes, runs: more }: Pull): Pair<Row>[] {
   const { copied, runs, ahead, clock } = delta.meta;
   // An entry stores only the fields that are new objects.
   if (prefixes.length !== copied.length || prefixes.some((prefix) => !copied.includes(prefix)))
@@ -107,7 +105,7 @@ function installRows(delta: StateChanges, { overlay, prefixes, runs: more }: Pul
   if (more.size > 0) delta.setMeta({ runs: [...runs, ...more].slice(-RUNS_MAX) });
   if (ahead.length > 0) delta.setMeta({ ahead: ahead.filter(({ dot }) => !clock.covers(dot)) });
   const edited = delta.editedKeys();
-  const replaced = new RowsOfRecords(delta.meta);
+  const replaced: Pair<Row>[] = [];
   for (const [key, versions] of overlay.rows) {
     const row = delta.row(key);
     const old = row.versions;
@@ -115,7 +113,7 @@ function installRows(delta: StateChanges, { overlay, prefixes, runs: more }: Pul
       isSameVersion(version, old[at] as StoredVersion) &&
       (version.expiresAtMs ?? version.parts) === undefined;
     if (old.length !== versions.length || !versions.every(isKept)) {
-      if (copied.length > 0 && isWithin(prefixes, key)) replaced.add(key, row);
+      if (copied.length > 0 && isWithin(prefixes, key)) replaced.push([key, row]);
       delta.setRow(key, { versions });
     }
     if (edited.has(key)) forgetFound(delta, key);

@@ -3,6 +3,7 @@ import { nodeId, VersionVector } from "@vclock/clock";
 import type { ChangesReply } from "@vclock/protocol";
 import { digestOf } from "@vclock/protocol/internal";
 import { describe, expect, it } from "vitest";
+import { RULES } from "../../rules/index.js";
 import type { Answer, Asked, Connection } from "../machine/connection.js";
 import type { Connector } from "../machine/connector.js";
 import type { Core } from "../machine/core.js";
@@ -24,7 +25,7 @@ function replyAt(counter: number, fields: Partial<ChangesReply> = {}): ChangesRe
 
 function pullOfEmptyCopy(): Pull {
   const meta = { ...firstMeta("device"), copied: ["a/"], clock: upTo(3), runs: ["old"] };
-  return new Pull({ state: new State(meta) }, ["a/"]);
+  return new Pull({ state: new State(meta, RULES) }, ["a/"]);
 }
 
 describe("a comparison at a server that has moved on", () => {

@@ -4,11 +4,10 @@
  *
  * @see SPEC.md D-16
  */
-import { memberOf, tagOf } from "@vclock/protocol/internal";
+import { tagOf } from "@vclock/protocol/internal";
 import { StoreFullError } from "@vclock/sdk";
-import { holdOn, holdsOf } from "../membership/holds.js";
 import type { FileJob, Meta, Owner, UploadedFile } from "../meta.js";
-import type { Change, StateChanges, Failure } from "../state.js";
+import type { StateChanges, Failure } from "../state.js";
 import { barredUploads, liveJobs } from "./failed.js";
 import { startSweeps } from "./sweeps.js";
 import { forgetUpload } from "./uploaded.js";
@@ -132,7 +131,9 @@ function hasFailed(delta: StateChanges, { key }: FileRef): boolean {
 function placeOf(delta: StateChanges, file: FileRef): Pick<FileJob, "serial" | "after"> {
   const tag = tagOf(file.key);
   const changes = [...delta.list("changes"), ...delta.list("rejected")];
-  const members = changes.filter((change) => isOfMember(change) && tagOf(change.key) === tag);
+  const members = changes.filter(
+    ({ key }) => tagOf(key) === tag && delta.rules.classifyKey(key).roleHolder !== undefined,
+  );
   return { serial: delta.meta.serial, after: members.map(({ serial }) => serial) };
 }
 
@@ -161,7 +162,7 @@ export function pendingOf(delta: StateChanges): PendingJob[] {
 
 /**
  * The uploads that may send now. An upload waits for the earlier changes with its tag, and for
- * every change of that tag's other members. It also waits while its space is held (A-11).
+ * every change of another user's role there. It also waits while its key is held (A-11).
  */
 export function freeUploads(delta: StateChanges): Set<FileJob> {
   if (delta.meta.files.length === 0) return new Set();
@@ -170,18 +171,15 @@ export function freeUploads(delta: StateChanges): Set<FileJob> {
     const [change] = delta.row(key).changes;
     if (change === undefined) continue;
     const tag = tagOf(key);
-    const isOfOther = isOfMember(change) && memberOf(key) !== delta.meta.owner.user;
+    const { roleHolder } = delta.rules.classifyKey(key);
+    const isOfOther = roleHolder !== undefined && roleHolder !== delta.meta.owner.user;
     const serial = isOfOther ? 0 : change.serial;
     firstSerials.set(tag, Math.min(serial, firstSerials.get(tag) ?? Infinity));
   }
-  const holds = holdsOf(delta);
+  const holds = delta.rules.findHolds(delta);
   const isFree = ({ type, file, serial }: FileJob): boolean =>
     type === "upload" &&
-    !holdOn(holds, file.key) &&
+    !holds?.findError(file.key) &&
     serial < (firstSerials.get(tagOf(file.key)) ?? Infinity);
   return new Set(liveJobs(delta).filter(isFree));
-}
-
-function isOfMember({ key }: Change): boolean {
-  return memberOf(key) !== undefined;
 }

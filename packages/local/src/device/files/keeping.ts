@@ -1,6 +1,6 @@
 /** Which files a device may have the content of. */
-import { spaceKeyOf } from "@vclock/protocol/internal";
 import { type FileJob, type Meta, wantedOf } from "../meta.js";
+import type { State } from "../state.js";
 import { jobOf } from "./jobs.js";
 
 /**
@@ -19,9 +19,9 @@ export function contentName(generation: string, { hash, key }: FileJob["file"]):
   return `${generation} ${hash} ${key}`;
 }
 
-export function mayKeep(meta: Meta, key: string): boolean {
-  const job = jobOf(meta, { key });
-  return job === undefined ? hasHome(meta, key) : job.type === "upload";
+export function mayKeep(state: State, key: string): boolean {
+  const job = jobOf(state.meta, { key });
+  return job === undefined ? hasHome(state, key) : job.type === "upload";
 }
 
 /** Whether a step has changed the prefixes, or has begun or ended a delete. */
@@ -38,10 +38,10 @@ export function affectsCache(before: Meta, after: Meta): boolean {
  * Whether a file may stay cached. Files under `X+files/` belong to the prefix `X/`, and are cached
  * only while the copy follows that prefix.
  */
-function hasHome(meta: Meta, key: string): boolean {
+function hasHome({ meta, rules }: State, key: string): boolean {
   const end = key.lastIndexOf("+files/");
   if (end < 0) return true;
-  const home = spaceKeyOf(key)?.space ?? `${key.slice(0, end)}/`;
+  const home = rules.classifyKey(key).scope ?? `${key.slice(0, end)}/`;
   const isRevoked = (prefix: string): boolean =>
     meta.refused.some((each) => each.prefix === prefix && each.isRevoked);
   const overlaps = (prefix: string): boolean => home.startsWith(prefix) || prefix.startsWith(home);

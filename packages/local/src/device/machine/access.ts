@@ -5,7 +5,6 @@
  * @see SPEC.md D-9
  */
 import type { ChangesReply, ChangesRequest } from "@vclock/protocol";
-import { spaceKeyOf } from "@vclock/protocol/internal";
 import { activeOf, sessionOf, wantedOf } from "../meta.js";
 import { allow, isWorthRetrying, refuse, revoke } from "../prefixes.js";
 import type { StateChanges, Failure } from "../state.js";
@@ -15,8 +14,8 @@ import { type Connector, type Request, SIGNED_OUT } from "./connector.js";
 
 /** How often the device asks whether a denial is over. */
 const RETRY_MS = 600_000;
-/** A server may not have heard of a new member yet. The pause for a space doubles from here. */
-const SPACE_RETRY_MS = 1_000;
+/** A server may not have heard of a new member yet. The pause for a scope doubles from here. */
+const SCOPE_RETRY_MS = 1_000;
 
 export class Access {
   readonly #core: Core;
@@ -29,7 +28,7 @@ export class Access {
   /** The token with which the denied prefixes were last tried. */
   #token: string | undefined;
   #needsSignIn = false;
-  #spaceRetryMs = SPACE_RETRY_MS;
+  #scopeRetryMs = SCOPE_RETRY_MS;
   /** Whether the server lacks a part of the session, so that its roles may be out of date. */
   #isBehind = false;
 
@@ -57,7 +56,7 @@ export class Access {
   /** A request for these prefixes was denied. The token may be out of date. */
   suspect(prefixes: readonly string[]): void {
     if (prefixes.length > 0) this.#groups.push(prefixes);
-    this.#spaceRetryMs = SPACE_RETRY_MS;
+    this.#scopeRetryMs = SCOPE_RETRY_MS;
     this.#connector.askToken();
   }
 
@@ -75,7 +74,7 @@ export class Access {
       this.#retryAtMs = nowMs + RETRY_MS;
       this.#token = connection.token;
       this.#needsSignIn = false;
-      this.#spaceRetryMs = Math.min(2 * this.#spaceRetryMs, RETRY_MS);
+      this.#scopeRetryMs = Math.min(2 * this.#scopeRetryMs, RETRY_MS);
       const denied = meta.refused.filter(({ state }) => state === "denied");
       this.#groups = denied.map(({ prefix }) => [prefix]);
       const due = meta.refused
@@ -87,7 +86,8 @@ export class Access {
     this.#isBehind &&= group !== undefined;
     if (group === undefined || !this.#backoff.isOver) return;
     this.#isBusy = true;
-    const session = group.some(spaceKeyOf) && !this.#isBehind ? sessionOf(meta) : undefined;
+    const hasScope = group.some((prefix) => this.#isInScope(prefix));
+    const session = hasScope && !this.#isBehind ? sessionOf(meta) : undefined;
     this.#connector.ask<ChangesReply>(
       { ...probe(meta.writer, group), session },
       {
@@ -110,17 +110,22 @@ export class Access {
   }
 
   /**
-   * Marks a prefix as denied. The data of a space stays unless the user was certainly removed
+   * Marks a prefix as denied. The data of a scope stays unless the user was certainly removed
    * (A-7).
    */
   #deny(prefix: string, { failure, isNoMember }: Extract<Answer<never>, { type: "error" }>): void {
     const { wallMs, nowMs, meta } = this.#core;
-    const isSpace = spaceKeyOf(prefix) !== undefined;
-    const isCertain = this.#connector.isSignedIn && !isNoMember && !(isSpace && this.#isBehind);
-    this.#retryAtMs = isSpace ? nowMs + this.#spaceRetryMs : nowMs + RETRY_MS;
+    const isInScope = this.#isInScope(prefix);
+    const isCertain = this.#connector.isSignedIn && !isNoMember && !(isInScope && this.#isBehind);
+    this.#retryAtMs = isInScope ? nowMs + this.#scopeRetryMs : nowMs + RETRY_MS;
     this.#needsSignIn = this.#connector.maySignIn && wantedOf(meta).includes(prefix);
     if (isCertain) this.#decide((delta) => revoke(delta, prefix, failure, wallMs));
     else this.#decide((delta) => refuse(delta, { prefix, state: "denied", atMs: wallMs }));
+  }
+
+  /** The permissions of a scope are data, so a server that lags can deny it by mistake. */
+  #isInScope(prefix: string): boolean {
+    return this.#core.state.rules.classifyKey(prefix).scope !== undefined;
   }
 
   #decide(step: (delta: StateChanges) => void): void {

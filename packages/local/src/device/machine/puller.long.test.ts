@@ -9,6 +9,7 @@ import {
 } from "@vclock/protocol";
 import { DEVICES, STREAMS, unpackViews } from "@vclock/protocol/internal";
 import { expect, it } from "vitest";
+import { RULES } from "../../rules/index.js";
 import { firstMeta } from "../meta.js";
 import { StateChanges, State } from "../state.js";
 import type { Input } from "./io.js";
@@ -23,7 +24,7 @@ const upTo = (counter: number): VersionVector => VersionVector.of([[node, counte
 function deviceAtSite(capabilities: readonly string[]) {
   const prefixes = ["a/"];
   const copy = { followed: prefixes, copied: prefixes, runs: ["run"] };
-  const state = new State({ ...firstMeta("device"), ...copy });
+  const state = new State({ ...firstMeta("device"), ...copy }, RULES);
   const limits = { timeoutMs: 5_000, valueBytesMax: 1_000, pullBytesMax: 1_000_000 };
   const app = { servers: 1, canSignIn: false, resends: false, openedAt: undefined };
   const machine = new Machine({ ...limits, ...app, random: () => 0.5 }, { state });

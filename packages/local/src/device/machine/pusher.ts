@@ -5,16 +5,14 @@
 import type { Receipt, WriteReply } from "@vclock/protocol";
 import { refusesReserved } from "@vclock/protocol/internal";
 import { isFinal } from "../failure.js";
-import { hasFreeChanges } from "../membership/holds.js";
 import { type Meta, timeOf } from "../meta.js";
 import { isBatch } from "../outbox/batch.js";
 import { PUSH_CHANGES_MAX } from "../outbox/check.js";
+import { hasFreeChanges } from "../outbox/holds.js";
 import { acknowledged, isInFlight, takeWriter } from "../outbox/outcome.js";
-import { afterRefusal } from "../outbox/endings.js";
 import { inFlight, nextPush, type Push, type PushOptions } from "../outbox/push.js";
 import { nextAttempt, type Round } from "../outbox/quota.js";
 import { refused, splitBatch } from "../outbox/refusal.js";
-import { unsentMembership } from "../outbox/removals.js";
 import { mayActFor } from "../owner.js";
 import type { StateChanges, Failure } from "../state.js";
 import type { Connection } from "./connection.js";
@@ -249,9 +247,9 @@ export class Pusher {
       core.store((delta) => splitBatch(delta, meta, failure, atMs));
     } else if (isDenied || isFinal(failure)) {
       core.store((delta) => {
-        const changes = [...inFlight(delta), ...unsentMembership(delta)];
+        const changes = [...inFlight(delta), ...delta.unsentAccessChanges()];
         refused(delta, meta, failure, atMs);
-        afterRefusal(delta, changes);
+        delta.rules.afterRefusal(delta, changes);
       });
     } else if (detail === "quota") {
       this.error = failure;

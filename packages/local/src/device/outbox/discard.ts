@@ -1,15 +1,11 @@
-/** Lists and discards changes for the app. @see SPEC.md D-7 */
-import { spaceKeyOf } from "@vclock/protocol/internal";
-import { forgetSpares } from "../cut/spares.js";
+/** Discards changes for the app. @see SPEC.md D-7 */
 import { barUploads } from "../files/jobs.js";
 import type { PushedChanges } from "../meta.js";
-import { bySerial, type Change, type StateChanges, type Failure, groupsOf } from "../state.js";
+import { type Change, type StateChanges, type Failure, groupsOf } from "../state.js";
 import { withDependents } from "./dependencies.js";
 import { originalsOf, separateUnsent } from "./merged.js";
 import { reject } from "./outcome.js";
-import { isRemoval } from "./removals.js";
 import { noteDiscarded } from "./traces.js";
-import { isCopy, NO_EFFECT, takeOutOfWriteBack } from "./write-back.js";
 
 const BASE_DISCARDED: Failure = {
   code: "VC_ABORTED",
@@ -19,12 +15,6 @@ const BASE_DISCARDED: Failure = {
 
 /** `in-flight`: the change is discarded if its push is refused. */
 export type DiscardResult = "discarded" | "absent" | "in-flight" | "maybe-applied";
-
-/** The user's changes in the outbox, as they were made, oldest first. */
-export function pendingOf(delta: StateChanges): Change[] {
-  const changes = delta.list("changes").flatMap((change) => originalsOf(delta.meta, change));
-  return changes.filter((change) => !change.isCleanup && !isCopy(change)).sort(bySerial);
-}
 
 /**
  * Forgets a rejected change, a lost version, or a pending change with its group.
@@ -44,9 +34,9 @@ export function discard(
     return waits ? "in-flight" : "maybe-applied";
   }
   if (isDoubtful || (change.wasSent && !change.wasRefused)) return "maybe-applied";
-  discardUnsent(delta, change);
+  const dropped = discardUnsent(delta, change);
   rejectRestOfSeries(delta, change);
-  forgetSpares(delta);
+  delta.rules.afterDiscard(delta, dropped);
   return "discarded";
 }
 
@@ -77,27 +67,6 @@ export function withdraw(delta: StateChanges, serials: readonly number[]): boole
     }
   }
   return serials.every((serial) => findPending(delta, serial) === undefined);
-}
-
-/**
- * Takes back the delete of a record, if no server can have it and no change builds on it.
- * @returns whether it did
- */
-export function cancelDelete(delta: StateChanges, head: string): boolean {
-  const last = delta.row(head).changes.at(-1);
-  if (last?.value === undefined || !last.isExpendable || last.push !== undefined) return false;
-  const [group = []] = groupsOf(delta.unsent(last.group[0]));
-  const own = group.filter(({ key }) => key === head || key.startsWith(`${head}/`));
-  const mayGo = (change: Change): boolean =>
-    !(change.wasSent && !change.wasRefused) &&
-    change.merged === undefined &&
-    change.replaces?.length === 0 &&
-    delta.row(change.key).changes.at(-1) === change;
-  if (!own.includes(last) || !own.every(mayGo)) return false;
-  // The rest of a transaction stays, and a group must keep its size.
-  for (const change of own)
-    delta.setChange(change, own.length < group.length ? NO_EFFECT : undefined);
-  return true;
 }
 
 /** Runs when the last push was refused. @returns whether a part of it was to be discarded */
@@ -138,7 +107,7 @@ function discardSetAside(delta: StateChanges, serial: number): boolean {
     delta.setRow(key, { rejected: rejected.filter(isOther), lost: lost.filter(isOther) });
     // An upload must not overtake a removal just because the app has dismissed its rejection.
     barUploads(delta, (job) => job.after.includes(serial));
-    forgetSpares(delta);
+    delta.rules.afterDiscard(delta, []);
     return true;
   }
   return false;
@@ -146,20 +115,17 @@ function discardSetAside(delta: StateChanges, serial: number): boolean {
 
 /**
  * The groups that build on it are rejected, so that the app notices, and still has their values.
+ * @returns the changes that have left the outbox
  */
-function discardUnsent(delta: StateChanges, unwanted: Change): void {
+function discardUnsent(delta: StateChanges, unwanted: Change): Change[] {
   separateUnsent(delta);
-  for (const [at, { changes }] of withDependents(delta, unwanted).entries()) {
-    if (at === 0) {
-      for (const change of changes) {
-        delta.setChange(change, undefined);
-        noteDiscarded(delta, change);
-      }
-      takeOutOfWriteBack(delta, changes);
-    } else {
-      reject(delta, changes, BASE_DISCARDED);
-    }
-    for (const { key } of changes.filter((each) => isRemoval(delta.meta, each)))
-      barUploads(delta, ({ file }) => spaceKeyOf(file.key)?.space === spaceKeyOf(key)?.space);
+  const groups = withDependents(delta, unwanted).map(({ changes }) => changes);
+  const [own = [], ...dependents] = groups;
+  for (const change of own) {
+    delta.setChange(change, undefined);
+    noteDiscarded(delta, change);
   }
+  delta.rules.afterDrop(delta, own);
+  for (const changes of dependents) reject(delta, changes, BASE_DISCARDED);
+  return groups.flat();
 }

@@ -1,11 +1,10 @@
 /** Puts the user's edits into the outbox. @see SPEC.md D-1, D-2 */
 import { CausalContext } from "@vclock/clock";
-import { localDot, type Meta } from "../meta.js";
+import { localDot } from "../meta.js";
 import { bySerial, type Change, type StateChanges, type Edit } from "../state.js";
 import { isTimedAlike } from "../time.js";
 import { afterForks, contextOf } from "../view.js";
 import { originalsOf } from "./merged.js";
-import { isRemoval } from "./removals.js";
 import { joinSpans, spansOf } from "./traces.js";
 
 /** Otherwise a record that is inserted and deleted again and again would fill the outbox. */
@@ -31,7 +30,7 @@ export function edit(delta: StateChanges, edits: readonly Edit[]): CausalContext
     isExpendable && delta.row(key).changes.length < UNDOABLE_CHANGES_MAX;
   const dropping = edits.some(isUndoable) ? [] : changes;
   const replaced = dropping.flatMap(({ key, context }) => {
-    const unsent = delta.row(key).changes.filter((each) => mayDrop(meta, each));
+    const unsent = delta.row(key).changes.filter((each) => mayDrop(delta, each));
     return unsent.filter((each) => context.covers(localDot(meta, each)));
   });
   const counts = new Map<number, number>();
@@ -48,11 +47,11 @@ export function edit(delta: StateChanges, edits: readonly Edit[]): CausalContext
 }
 
 /**
- * A cleanup is never dropped, because the change that replaces it may be rejected. Nor is a removal
- * of a member, because later changes rely on it.
+ * A cleanup is never dropped, because the change that replaces it may be rejected. Nor is a
+ * barrier, because later changes rely on it.
  */
-export function mayDrop(meta: Meta, change: Change): boolean {
-  return !(change.push ?? change.isCleanup ?? isRemoval(meta, change));
+export function mayDrop(delta: StateChanges, change: Change): boolean {
+  return !(change.push ?? change.isCleanup ?? delta.rules.classifyChange(delta, change).isBarrier);
 }
 
 /** Drops changes of one key. The change that replaces them takes over their contexts. */

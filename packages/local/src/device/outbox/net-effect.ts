@@ -3,12 +3,12 @@ import { CausalContext, VersionVector } from "@vclock/clock";
 import { partOf, requestFrameBytesMax, utf8Length } from "@vclock/protocol";
 import { isWithin } from "@vclock/protocol/internal";
 import { localDot } from "../meta.js";
+import type { Group } from "../rules.js";
 import type { Change, StateChanges } from "../state.js";
 import { withRealDots } from "../view.js";
 import { bytesOf, CONTEXT_BYTES, PUSH_CHANGES_MAX } from "./check.js";
-import { type Group, takesAway } from "./dependencies.js";
+import { takesAway } from "./dependencies.js";
 import type { Merger } from "./merged.js";
-import { goesAlone, isRemoval } from "./removals.js";
 
 /** About what servers charge for a version, beside its key, its value and the name of its user. */
 const VERSION_BYTES = 72;
@@ -98,22 +98,24 @@ export class NetEffect {
   }
 
   #after(before: KeyEffect, change: Change, part: number): KeyEffect {
-    const { meta } = this.#delta;
+    const delta = this.#delta;
+    const { meta, rules } = delta;
     const live = before.live.filter(
-      (each) => !change.context.covers(localDot(meta, each)) || isRemoval(meta, each),
+      (each) =>
+        !change.context.covers(localDot(meta, each)) || rules.classifyChange(delta, each).isBarrier,
     );
     if ((change.value ?? change.amount) !== undefined) live.push(change);
     const context = before.context.merge(change.context);
     const [sent = change] = live;
+    const { goesAlone } = rules.classifyChange(delta, change);
     const isInPart = partOf(change.key, this.#limits.parts) === part;
     return {
       live,
       context,
       keys: 1,
       requestBytes: bytesOf([sent]) + CONTEXT_BYTES,
-      misfits:
-        live.length <= 1 && sent.amount === undefined && isInPart && !goesAlone(change) ? 0 : 1,
-      ...growthOf(this.#delta, { ...sent, context }),
+      misfits: live.length <= 1 && sent.amount === undefined && isInPart && !goesAlone ? 0 : 1,
+      ...growthOf(delta, { ...sent, context }),
     };
   }
 }

@@ -2,11 +2,13 @@
 import { type NodeId, VersionVector } from "@vclock/clock";
 import { VALUE_BYTES_MAX, ValueTag } from "@vclock/protocol";
 import { expect, test } from "vitest";
-import { startOver } from "../cut/lost.js";
+import { RULES } from "../../rules/index.js";
+import { startOver } from "../../rules/lost.js";
+import { listPending } from "../../rules/unsaved.js";
 import { destroy } from "../lifecycle.js";
 import { firstMeta } from "../meta.js";
 import { StateChanges, type Failure, State } from "../state.js";
-import { discard, pendingOf } from "./discard.js";
+import { discard } from "./discard.js";
 import { edit } from "./edit.js";
 import { acknowledged, takeWriter } from "./outcome.js";
 import { inFlight, nextPush } from "./push.js";
@@ -23,7 +25,7 @@ const valueOf = (bytes: number) => ({ tag: ValueTag.msgpack, bytes: new Uint8Arr
 
 /** A device that pulls only `a/`. */
 class Device {
-  readonly state = new State({ ...firstMeta("d"), followed: ["a/"] });
+  readonly state = new State({ ...firstMeta("d"), followed: ["a/"] }, RULES);
   #counter = 0;
 
   step<R>(step: (delta: StateChanges) => R): R {
@@ -90,7 +92,7 @@ test.each<[string, (device: Device) => unknown]>([
   const device = new Device();
   const tracker = device.write({ "a/1": 1_000, "a/2": 1 });
   device.write({ "a/1": 1 });
-  const made = device.step(pendingOf);
+  const made = device.step(listPending);
   device.sendMerged();
   expect([device.state.sent.size, device.state.pendingCount]).toEqual([2, 3]);
   end(device);

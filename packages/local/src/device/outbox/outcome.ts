@@ -1,8 +1,7 @@
 /** How changes leave a push, and the outbox. @see SPEC.md D-4, D-6, D-7 */
 import { CausalContext, type Dot, dotsEqual } from "@vclock/clock";
 import { partOf, type Receipt } from "@vclock/protocol";
-import { isWithin, JOIN, spaceKeyOf } from "@vclock/protocol/internal";
-import { rememberSpaceState } from "../membership/losses.js";
+import { isWithin } from "@vclock/protocol/internal";
 import { activeOf, type Meta, type Refused } from "../meta.js";
 import { learnName } from "../owner.js";
 import {
@@ -11,13 +10,12 @@ import {
   type StateChanges,
   type Failure,
   groupsOf,
+  isLibraryWriteBack,
 } from "../state.js";
 import { versionsOf } from "../view.js";
 import { PUSH_CHANGES_MAX } from "./check.js";
-import { afterConfirmation } from "./endings.js";
 import { separate } from "./merged.js";
 import { inFlight } from "./push.js";
-import { giveUpWriteBack, isLibraryWriteBack, takeOutOfWriteBack } from "./write-back.js";
 
 const REPEATS_MAX = 32;
 
@@ -64,7 +62,7 @@ export function confirm(delta: StateChanges, { dots, ...receipt }: Receipt, part
     delta.setChange(change, { receipt: dot, dot: own });
     next = own ?? next;
   }
-  afterConfirmation(delta, changes);
+  delta.rules.afterReceipt(delta, changes);
   const part = partOf(first.key, parts);
   delta.setMeta({
     confirmed: CausalContext.of(confirmed, [dot]).ceiling(),
@@ -104,20 +102,21 @@ export function acknowledged(
 export function settle(delta: StateChanges, changes: readonly Change[] = delta.sent()): void {
   const { clock, copied, flight, push, refused } = delta.meta;
   const active = activeOf(delta.meta);
-  // The denial of a space can mean that a restore has lost the user's role, and the change.
+  // The denial of a scope can mean that a restore has lost the user's role, and the change.
   const keepsData = ({ prefix, state, isRevoked }: Refused): boolean =>
-    state === "too-large" || (!isRevoked && spaceKeyOf(prefix) !== undefined);
+    state === "too-large" || (!isRevoked && delta.rules.classifyKey(prefix).scope !== undefined);
   const setAside = refused.filter(keepsData).map(({ prefix }) => prefix);
   for (const change of changes) {
     const { key, receipt, dot } = change;
     if (receipt === undefined || (flight !== undefined && change.push === push)) continue;
     const isPulled = isWithin(active, key);
     if (isPulled && !(isWithin(copied, key) && clock.covers(receipt))) continue;
-    if (!isPulled && isWithin(setAside, key) && spaceKeyOf(key)?.path !== JOIN)
+    const isSetAside = !isPulled && isWithin(setAside, key);
+    if (isSetAside && !delta.rules.classifyChange(delta, change).asksForAccess)
       keepShowing(delta, change);
     const written = dot && delta.row(key).versions.find((each) => dotsEqual(each.dot, dot));
     if (written !== undefined && change.amount === undefined) learnName(delta, written);
-    rememberSpaceState(delta, change);
+    delta.rules.beforeSettle(delta, change);
     leave(delta, change, dot);
   }
 }
@@ -156,14 +155,14 @@ export function reject(delta: StateChanges, given: readonly Change[], error: Fai
   const changes = given.flatMap(({ key, serial }) =>
     delta.row(key).changes.filter((each) => each.serial === serial),
   );
-  if (changes.some(isLibraryWriteBack)) return giveUpWriteBack(delta, changes, error);
+  const isOfUser = !changes.some(isLibraryWriteBack);
   for (const change of changes) {
     delta.setChange(change, undefined);
     const { rejected } = delta.row(change.key);
-    if (!change.isCleanup)
+    if (isOfUser && !change.isCleanup)
       delta.setRow(change.key, { rejected: [...rejected, { ...change, error }] });
   }
-  takeOutOfWriteBack(delta, changes);
+  delta.rules.afterDrop(delta, changes, error);
 }
 
 /** Rejects each unsent group that has one of these keys. */

@@ -10,13 +10,12 @@ import {
 } from "@vclock/protocol";
 import { addRequest } from "@vclock/protocol/internal";
 import { assert } from "../assert.js";
-import { freeGroups, heldChanges } from "../membership/holds.js";
 import { type Meta, sessionOf } from "../meta.js";
 import type { Change, StateChanges } from "../state.js";
 import { dotsOf, withRealDots } from "../view.js";
 import { markBatch, spelledOut } from "./batch.js";
 import { bytesOf, CONTEXT_BYTES } from "./check.js";
-import { goesAlone, goesFirst, unsentMembership } from "./removals.js";
+import { findHeldChanges, listFreeGroups } from "./holds.js";
 
 /**
  * In a site, an outbox with more changes is sent part by part, because a push has the keys of one
@@ -82,8 +81,10 @@ function nextNumber(
 }
 
 function choose(delta: StateChanges, options: PushOptions): readonly Change[] {
-  const urgent = unsentMembership(delta).filter((change) => goesFirst(delta.meta, change));
-  const held = urgent.length > 0 ? heldChanges(delta) : undefined;
+  const urgent = delta
+    .unsentAccessChanges()
+    .filter((change) => delta.rules.classifyChange(delta, change).goesFirst);
+  const held = urgent.length > 0 ? findHeldChanges(delta) : undefined;
   const first = urgent.find(({ serial }) => !held?.has(serial));
   return first === undefined ? oldest(delta, options) : [first];
 }
@@ -102,8 +103,9 @@ function oldest(delta: StateChanges, options: PushOptions): readonly Change[] {
   let overtakes = delta.base.unsent.size > IN_ORDER_MAX ? OVERTAKEN_MAX : 0;
   const fits = ({ key }: Change): boolean => !chosen.has(key) && partOf(key, parts) === part;
   const needsOwnPush = (change: Change): boolean =>
-    goesAlone(change) || (change.amount !== undefined && (!takesBatches || !!change.isRetry));
-  for (const group of freeGroups(delta)) {
+    delta.rules.classifyChange(delta, change).goesAlone ||
+    (change.amount !== undefined && (!takesBatches || !!change.isRetry));
+  for (const group of listFreeGroups(delta)) {
     if (first === undefined) {
       first = group[0];
       part = partOf(first.key, parts);

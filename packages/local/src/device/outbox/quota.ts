@@ -8,18 +8,18 @@
  * @see SPEC.md D-7
  */
 import { isWithin } from "@vclock/protocol/internal";
-import { heldChanges } from "../membership/holds.js";
+import type { Group } from "../rules.js";
 import type { Change, StateChanges } from "../state.js";
 import { PUSH_CHANGES_MAX } from "./check.js";
-import { type Group, relatedSets, takesAway, unsentGroups } from "./dependencies.js";
+import { relatedSets, takesAway, unsentGroups } from "./dependencies.js";
+import { findHeldChanges } from "./holds.js";
 import { merge, separateUnsent } from "./merged.js";
 import { NetEffect, type RequestLimits, type Trial } from "./net-effect.js";
-import { goesAlone, goesFirst, isJoin } from "./removals.js";
 
 export interface Round {
   /** The serial of a change in the group that was refused. */
   readonly blocked: number;
-  /** Later changes wait for the next round, so that this one ends. Removals do not. */
+  /** Later changes wait for the next round, so that this one ends. Those that go first do not. */
   readonly lastSerial: number;
   /** The names of the attempts so far. */
   readonly tried: ReadonlySet<string>;
@@ -76,12 +76,13 @@ function* candidates(
   round: Round,
   limits: RequestLimits,
 ): Generator<readonly Group[]> {
-  const held = heldChanges(delta);
+  const held = findHeldChanges(delta);
   const unsent = [...delta.unsent()].filter(({ serial }) => !held.has(serial));
   const helpful = new Set(unsent.filter((change) => mayHelp(delta, change)));
   if (helpful.size === 0) return;
   const isHelpful = ({ changes }: Group): boolean => changes.some((each) => helpful.has(each));
-  const isUrgent = ({ changes }: Group): boolean => goesFirst(delta.meta, changes[0]);
+  const isUrgent = ({ changes }: Group): boolean =>
+    delta.rules.classifyChange(delta, changes[0]).goesFirst === true;
   const groups = unsentGroups(delta, unsent).filter(
     (group) => group.changes[0].serial <= round.lastSerial || isUrgent(group),
   );
@@ -109,8 +110,9 @@ function* candidates(
   // Alone, a group that is not allowed gets rejected.
   for (const group of independent) {
     const isFree = group.changes.every((change) => takesAway(delta, change));
-    // The user waits for a join, and it needs little room.
-    yield isFree || isJoin(group.changes[0]) ? [group] : best(search, [group], ALL);
+    // The user waits for access, and asking for it needs little room.
+    const { asksForAccess } = delta.rules.classifyChange(delta, group.changes[0]);
+    yield isFree || asksForAccess ? [group] : best(search, [group], ALL);
   }
   // The set with the blocked group comes last, when the others have made room.
   for (const related of relatedSets(groups).reverse()) {
@@ -125,7 +127,9 @@ function mayHelp(delta: StateChanges, change: Change): boolean {
   const { versions, changes } = delta.row(change.key);
   const isNew =
     versions.length === 0 && changes.length === 1 && isWithin(delta.meta.copied, change.key);
-  return !isNew || change.value === undefined || goesFirst(delta.meta, change) || goesAlone(change);
+  if (!isNew || change.value === undefined) return true;
+  const { goesFirst = false, goesAlone = false } = delta.rules.classifyChange(delta, change);
+  return goesFirst || goesAlone;
 }
 
 /** The start of a list that fits a request and needs the least room, if it has a chance. */

@@ -1,22 +1,10 @@
 /** What becomes of a push that a server refuses. @see SPEC.md D-2, D-7 */
-import { lacksSpaceFeature, memberOf, spaceKeyOf } from "@vclock/protocol/internal";
-import { forgetSpares } from "../cut/spares.js";
 import { localDot } from "../meta.js";
 import { type Change, type StateChanges, type Failure, groupsOf } from "../state.js";
 import { discardUnwanted } from "./discard.js";
 import { mayDrop, replace } from "./edit.js";
-import {
-  isInFlight,
-  noteRepeat,
-  reject,
-  rejectUnsent,
-  type Sending,
-  settle,
-  unsend,
-} from "./outcome.js";
+import { isInFlight, noteRepeat, type Sending, settle, unsend } from "./outcome.js";
 import { inFlight } from "./push.js";
-import { isDeletion, isRemoval, isRestriction } from "./removals.js";
-import { isLibraryWriteBack } from "./write-back.js";
 
 /**
  * The server does not accept the push as it is. The device sends half of it next, until one group
@@ -44,10 +32,9 @@ export function refused(
   for (const change of changes) unsend(delta, change, { wasRefused: true });
   if (discardUnwanted(delta)) return undefined;
   const isAlone = groups === 1 && first.merged === undefined;
-  // A rescue or a resend does not wait for room, because the user's changes would wait behind it.
-  const givesWay = isAlone && isLibraryWriteBack(first) && !isRestriction(first);
+  const givesWay = isAlone && delta.rules.classifyChange(delta, first).failsAtQuota;
   if (error.detail !== "quota" || givesWay) {
-    if (isAlone) rejectGroup(delta, changes, isDeletion(first) ? error : explained(error));
+    if (isAlone) delta.rules.rejectRefused(delta, changes, error);
     return undefined;
   }
   dropValues(delta, changes, sentAtMs);
@@ -76,26 +63,6 @@ export function splitBatch(
   refused(delta, sent, error, sentAtMs);
 }
 
-/** A deletion has an explanation of its own, in `endings.ts`. */
-function explained(error: Failure): Failure {
-  if (!lacksSpaceFeature(error)) return error;
-  const message = `The servers need an upgrade for this change. They say: ${error.message}`;
-  return { code: "VC_OUTDATED_SERVER", message };
-}
-
-function rejectGroup(delta: StateChanges, group: readonly Change[], error: Failure): void {
-  reject(delta, group, group[0]?.isRetry ? { ...error, detail: "maybe-applied" } : error);
-  for (const removal of group.filter((each) => isRemoval(delta.meta, each))) {
-    const space = spaceKeyOf(removal.key)?.space;
-    // A removal that is still listed as lost holds the later changes, if it has to (A-11).
-    if (isRestriction(removal) && delta.row(removal.key).lost.length > 0) continue;
-    // The removal failed, so the member could read the later changes of the space (A-6).
-    const message = `This change was not sent, because the earlier removal of ${memberOf(removal.key)} was rejected, and that user could read it. The removal failed with: ${error.message}`;
-    rejectUnsent(delta, (other) => spaceKeyOf(other)?.space === space, { ...error, message });
-  }
-  forgetSpares(delta);
-}
-
 /** Turns updates into deletes: all expendable ones, and those that were sent after their TTL. */
 function dropValues(delta: StateChanges, sent: readonly Change[], sentAtMs: number): void {
   const expired = sent.filter(({ expiresAtMs = Infinity }) => expiresAtMs <= sentAtMs);
@@ -113,7 +80,7 @@ function dropIfReplaced(delta: StateChanges, group: readonly Change[]): boolean 
   const heirs = group.flatMap((change) => {
     const later = delta.row(change.key).changes.filter(({ serial }) => serial > change.serial);
     const heir = later.find(({ context }) => context.covers(localDot(meta, change)));
-    return heir && heir.push === undefined && mayDrop(meta, change) ? [heir] : [];
+    return heir && heir.push === undefined && mayDrop(delta, change) ? [heir] : [];
   });
   const isReplaced = heirs.every(
     ({ group: [first, size] }) => first === heirs[0]?.group[0] && size === group.length,

@@ -21,7 +21,6 @@ import { edit } from "./edit.js";
 import { originalsOf } from "./merged.js";
 import { leave, reject, takeWriter, unsend } from "./outcome.js";
 import { inFlight, NUMBERS_PER_MS } from "./push.js";
-import { isRemoval } from "./removals.js";
 import { spansOf } from "./traces.js";
 
 /** Release 403efd15 counted pushes from 1, so its numbers are lower, and tell no time. */
@@ -53,6 +52,8 @@ export function noticeRestore(delta: StateChanges, evidence: RestoreEvidence): v
   // The times of this copy's changes may have been corrected since, unlike the original's.
   const movedMs = Math.max(0, (delta.meta.time?.offsetMs ?? 0) - firstOffsetMs);
   const lastMs = number < TIMED_NUMBER_MIN ? Infinity : number / NUMBERS_PER_MS + movedMs;
+  const isBarrier = (change: Change): boolean =>
+    delta.rules.classifyChange(delta, change).isBarrier === true;
   takeWriter(delta, writer);
   for (const group of Array.from(groupsOf(delta.unsent()))) {
     const [first] = group;
@@ -61,7 +62,7 @@ export function noticeRestore(delta: StateChanges, evidence: RestoreEvidence): v
     if (!isIncrement && group.some((change) => replacesSome(delta, change))) continue;
     if (!isIncrement && group.every((change) => !change.value || equalTo(delta, change)))
       for (const change of group) leave(delta, change, equalTo(delta, change)?.dot);
-    else if (first.atMs > lastMs || group.some((each) => isRemoval(delta.meta, each))) continue;
+    else if (first.atMs > lastMs || group.some(isBarrier)) continue;
     // The servers recognise an increment by its id, so a retry is safe.
     else if (isIncrement) delta.setChange(first, { isRetry: true, isCopied: true });
     else reject(delta, group, MAYBE_APPLIED);

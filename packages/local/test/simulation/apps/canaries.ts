@@ -2,9 +2,9 @@
 import { CausalContext } from "@vclock/clock";
 import { isDeletedHead, latestFirst } from "@vclock/protocol/internal";
 import { type ReadResult, remove } from "@vclock/sdk";
-import { RowsOfRecords } from "../../../src/device/cut/removed.js";
+import { RowsOfRecords } from "../../../src/rules/records/removed.js";
 import { edit } from "../../../src/device/outbox/edit.js";
-import { isRescue, NO_EFFECT } from "../../../src/device/outbox/write-back.js";
+import { isRescue, NO_EFFECT } from "../../../src/rules/records/write-back.js";
 import { type Change, StateChanges, type Lost, type Row } from "../../../src/device/state.js";
 import { isSameValue } from "../../../src/device/view.js";
 import { DeviceFoundation } from "../../../src/foundation/device-foundation.js";

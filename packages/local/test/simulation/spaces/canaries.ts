@@ -100,7 +100,7 @@ export const SPACE_CANARIES: readonly (readonly [string, number, SpaceCanary])[]
         ) as PropertyDescriptor;
         State.prototype.apply = function (patch) {
           apply.value.call(this, patch);
-          this.editedMembers.clear();
+          this.editedAccessKeys.clear();
         };
         return () => Object.defineProperty(State.prototype, "apply", apply);
       },

@@ -1,7 +1,8 @@
 /** Each breaks one rule of A-11, by changing what a device keeps of the lost membership. */
 import { memberOf, STEPPED_DOWN } from "@vclock/protocol/internal";
 import { edit } from "../../../../src/device/outbox/edit.js";
-import { StateChanges, type Lost } from "../../../../src/device/state.js";
+import { StateChanges } from "../../../../src/device/state.js";
+import type { LostMembership as Lost } from "../../../../src/rules/spaces/losses.js";
 import { ANN, BOB } from "../edge.js";
 import type { SpaceCanary } from "../run.js";
 import { DORA, JON, RITA, WENDY } from "./team.js";

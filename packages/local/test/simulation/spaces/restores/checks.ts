@@ -1,7 +1,7 @@
 /** What must hold after a restore: while the admins are away, and when they have decided. */
-import { resend } from "../../../../src/device/cut/lost.js";
-import { countUnsaved } from "../../../../src/device/lifecycle.js";
-import { lostRolesOf, type LostRole } from "../../../../src/device/membership/review.js";
+import { resend } from "../../../../src/rules/lost.js";
+import { countUnsaved } from "../../../../src/rules/unsaved.js";
+import { listLostRoles, type LostRole } from "../../../../src/rules/spaces/review.js";
 import { discard } from "../../../../src/device/outbox/discard.js";
 import { StateChanges } from "../../../../src/device/state.js";
 import { fail } from "../../history.js";
@@ -98,5 +98,5 @@ export function checkNotRejected({ engine, user }: Member): void {
 }
 
 function lostRoles({ engine }: Member): LostRole[] {
-  return lostRolesOf(new StateChanges(engine.state), SPACE);
+  return listLostRoles(new StateChanges(engine.state), SPACE);
 }

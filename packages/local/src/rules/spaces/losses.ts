@@ -18,21 +18,28 @@ import {
   STEPPED_DOWN,
   weakestRole,
 } from "@vclock/protocol/internal";
-import { isIn, isSameVersion, returned } from "../cut/compare.js";
-import { timeOf } from "../meta.js";
-import type { Change, StateChanges, Lost, StoredVersion } from "../state.js";
+import { isIn, isSameVersion, returned } from "../../device/cut/compare.js";
+import { type Meta, timeOf } from "../../device/meta.js";
+import type { Restored } from "../../device/rules.js";
+import type { Change, StateChanges, Lost, StoredVersion } from "../../device/state.js";
 
 /** Beyond this many, the device forgets its oldest step-down. */
 const SPACE_STATES_MAX = 100;
 /** By how much the clocks of two servers may differ. */
 const SKEW_MS = 30_000;
 
-/** What a reset knows about the servers. */
-export interface Restored {
-  /** The new versions of the keys that differ. */
-  readonly fresh: ReadonlyMap<string, readonly StoredVersion[]>;
-  /** The dots that they still have, with the same meaning. */
-  readonly safe: VersionVector;
+/** What these rules store in the device's meta. Earlier releases ignore it. */
+export interface SpacesMeta extends Meta {
+  /** The latest step-downs that this device has sent. */
+  readonly spaceStates?: readonly { readonly key: string; readonly version: StoredVersion }[];
+}
+
+/** What they store in a lost version. */
+export interface LostMembership extends Lost {
+  /** Whether it is a role that the member has chosen, by joining or leaving. */
+  readonly isChoice?: boolean | undefined;
+  /** Whether it is an invitation that has come back: the servers have lost its delete. */
+  readonly isWithdrawn?: boolean | undefined;
 }
 
 /** The role in a lost version of a member's key. */
@@ -41,8 +48,8 @@ export function lostRole({ version }: Lost): Role {
 }
 
 /**
- * A lock is never sent again, because a device cannot tell a lost one from one that an operator has
- * lifted.
+ * Of the states of a space, only a step-down is sent again. The lock of a deleted space is not: an
+ * operator may have lifted it on purpose, which looks the same to a device.
  */
 export function isStepDown(key: string): boolean {
   return hasPath(key, STEPPED_DOWN);
@@ -51,10 +58,10 @@ export function isStepDown(key: string): boolean {
 /** Remembers a confirmed step-down. Its user usually drops the space next, so no cut has it. */
 export function rememberSpaceState(delta: StateChanges, { key, value, dot, atMs }: Change): void {
   if (value === undefined || dot === undefined || !isStepDown(key)) return;
-  const { spaceStates = [], owner } = delta.meta;
+  const { spaceStates = [], owner }: SpacesMeta = delta.meta;
   const others = spaceStates.filter((each) => each.key !== key);
   const own = { key, version: { dot, value, writtenAtMs: atMs, user: owner.user } };
-  delta.setMeta({ spaceStates: [...others, own].slice(-SPACE_STATES_MAX) });
+  delta.setMeta<SpacesMeta>({ spaceStates: [...others, own].slice(-SPACE_STATES_MAX) });
 }
 
 /** Runs before the rows get their new versions. */
@@ -66,24 +73,25 @@ export function keepLostMembership(delta: StateChanges, restored: Restored): voi
     if (member !== undefined) keepRole(delta, key, member, isLost, restored);
     else if (isStepDown(key)) keepState(delta, key, delta.row(key).versions.find(isLost));
   }
-  const { spaceStates = [] } = delta.meta;
+  const { spaceStates = [] }: SpacesMeta = delta.meta;
   const kept = spaceStates.filter(({ version }) => isIn(restored.safe, version));
   if (kept.length === spaceStates.length) return;
   for (const each of spaceStates)
     if (!kept.includes(each)) keepState(delta, each.key, each.version);
-  delta.setMeta({ spaceStates: kept });
+  delta.setMeta<SpacesMeta>({ spaceStates: kept });
 }
 
 /** Finds the invitations that have come back, although the device saw them deleted. */
 export function keepLostWithdrawals(delta: StateChanges, { fresh, safe }: Restored): void {
   const { copied, seen, syncedAtMs = 0 } = delta.meta;
-  // After a rollback, only the time tells an old invitation from one that has its dot now.
+  // A server that was rolled back issues dots again, so a new invitation can have the dot of a
+  // withdrawn one. Only their times differ.
   const isOld = (version: StoredVersion): boolean =>
     isIn(safe, version) || (version.writtenAtMs ?? 0) < timeOf(delta.meta, syncedAtMs) + SKEW_MS;
   for (const [key, versions] of fresh) {
     const { space, path } = (key.includes(INVITATIONS) && spaceKeyOf(key)) || {};
     if (!path?.startsWith(INVITATIONS) || !isWithin(copied, key)) continue;
-    // The emptying of a space is not repeated.
+    // In a deleted space, the emptying has removed the invitation. That is never sent again.
     if (delta.row(space + DELETED).versions.length > 0) continue;
     const row = delta.row(key);
     const version = returned(row.versions, versions, seen).find(isOld);
@@ -93,7 +101,7 @@ export function keepLostWithdrawals(delta: StateChanges, { fresh, safe }: Restor
   }
 }
 
-/** Of siblings, only the weakest has counted. So a key has at most one lost role. */
+/** Among concurrent roles of a member, the weakest counts. So only that one is kept as lost. */
 function keepRole(
   delta: StateChanges,
   key: string,
@@ -104,7 +112,7 @@ function keepRole(
   const { versions, lost, changes } = delta.row(key);
   const role = weakestRole(versions);
   const deciding = versions.filter(({ value }) => (roleIn(value) ?? "none") === role);
-  // A removal by an admin counts before a concurrent leaving.
+  // If Ann removed Bob while he left, keep her removal: unlike a leaving, it forbids a new join.
   const version = deciding.find(({ user }) => user !== member) ?? deciding[0];
   if (role === undefined || version === undefined || !deciding.every(isLost)) return;
   const isSentAgain = changes.some(({ dot }) => dot && dotsEqual(dot, version.dot));
@@ -121,7 +129,7 @@ function keepState(delta: StateChanges, key: string, version: StoredVersion | un
     keep(delta, key, { version, context: CausalContext.empty });
 }
 
-function keep(delta: StateChanges, key: string, lost: Omit<Lost, "serial">): void {
+function keep(delta: StateChanges, key: string, lost: Omit<LostMembership, "serial">): void {
   const serial = delta.meta.serial + 1;
   delta.setMeta({ serial });
   delta.setRow(key, { lost: [{ ...lost, serial }] });

@@ -7,8 +7,8 @@
 import { CausalContext, type Dot } from "@vclock/clock";
 import { KEY_BYTES_MAX, packValue, utf8Length, type Value } from "@vclock/protocol";
 import { isPlainObject, unpacked } from "@vclock/protocol/internal";
-import { localDot, type Meta, union, wantedOf } from "../meta.js";
-import { unfollow } from "../prefixes.js";
+import { localDot, type Meta, union, wantedOf } from "../device/meta.js";
+import { unfollow } from "../device/prefixes.js";
 import {
   bySerial,
   type Change,
@@ -17,12 +17,13 @@ import {
   type Failure,
   groupsOf,
   type Rejected,
-} from "../state.js";
-import { adoptedMoment } from "../time.js";
-import { edit } from "./edit.js";
-import { reject, UNSENT, unsend } from "./outcome.js";
-import { inFlight } from "./push.js";
-import { spansOf } from "./traces.js";
+} from "../device/state.js";
+import { adoptedMoment } from "../device/time.js";
+import { edit } from "../device/outbox/edit.js";
+import { reject, UNSENT, unsend } from "../device/outbox/outcome.js";
+import { inFlight } from "../device/outbox/push.js";
+import { spansOf } from "../device/outbox/traces.js";
+import type { RecordsMeta } from "./records/collections.js";
 
 /** No source overlaps another source, or any target. */
 export type Moves = readonly (readonly [source: string, target: string])[];
@@ -183,11 +184,11 @@ function withMovedFiles(moves: Moves, value: Value | undefined): Value | undefin
 
 /** Also drops the guest's own prefixes, which the servers would deny. */
 function movePrefixes(delta: StateChanges, moves: Moves): void {
-  const { collections = [] } = delta.meta;
+  const { collections = [] }: RecordsMeta = delta.meta;
   const moved = collections.map((prefix) => movedKey(moves, prefix));
   // The device must rescue the moved records, even before the app opens their collection.
   if (moved.some((prefix, at) => prefix !== collections[at]))
-    delta.setMeta({ collections: union(moved, []) });
+    delta.setMeta<RecordsMeta>({ collections: union(moved, []) });
   for (const prefix of wantedOf(delta.meta)) {
     const target = movedKey(moves, prefix);
     if (target === prefix) continue;

@@ -9,12 +9,12 @@ import { CausalContext } from "@vclock/clock";
 import type { Value } from "@vclock/protocol";
 import { type DatedValue, inRounds } from "@vclock/protocol/internal";
 import { isEqual } from "@vclock/sdk/internal";
-import { groupBy } from "../group-by.js";
-import { localDot } from "../meta.js";
-import { isOfOwner, isOwnLoss } from "../owner.js";
-import { hasHead, headFinder, keyFinder } from "../records.js";
-import type { StateChanges, Lost, Row } from "../state.js";
-import { encodeValue, isSameValue, versionsOf } from "../view.js";
+import { groupBy } from "../../device/group-by.js";
+import { localDot } from "../../device/meta.js";
+import { isOfOwner, isOwnLoss } from "../../device/owner.js";
+import { hasHead, headFinder, keyFinder } from "./collections.js";
+import type { StateChanges, Lost, Row } from "../../device/state.js";
+import { encodeValue, isSameValue, versionsOf } from "../../device/view.js";
 import { type PulledRecord, remainsOf, type RowsOfRecords } from "./removed.js";
 
 /** Whose edit would be in an incomplete record without a lost value. */

@@ -21,14 +21,14 @@ import {
   textIn,
   weakestRole,
 } from "@vclock/protocol/internal";
-import { edit } from "../outbox/edit.js";
-import type { StateChanges, Lost, StoredVersion } from "../state.js";
-import { isStepDown, lostRole } from "./losses.js";
+import { edit } from "../../device/outbox/edit.js";
+import type { StateChanges, StoredVersion } from "../../device/state.js";
+import { isStepDown, type LostMembership, lostRole } from "./losses.js";
 
 interface Loss {
   readonly key: string;
   readonly at: SpaceKey;
-  readonly lost: Lost;
+  readonly lost: LostMembership;
 }
 
 /** A role that an admin can confirm. */
@@ -39,12 +39,12 @@ export interface LostRole {
 }
 
 export function reviewMembership(delta: StateChanges, pulledKeys: Iterable<string>): void {
-  const losses = lossesOf(delta);
+  const losses = listLosses(delta);
   if (losses.length === 0) return;
   const changed = new Set(
     [...pulledKeys].filter(isMembership).map((key) => spaceKeyOf(key)?.space),
   );
-  for (const loss of losses.sort((a, b) => rankOf(a) - rankOf(b))) {
+  for (const loss of losses.sort((a, b) => rankLoss(a) - rankLoss(b))) {
     const { key, at, lost } = loss;
     if (isSettled(delta, loss)) {
       delta.setRow(key, { lost: delta.row(key).lost.filter((each) => each !== lost) });
@@ -58,16 +58,16 @@ export function reviewMembership(delta: StateChanges, pulledKeys: Iterable<strin
 }
 
 /** The lost roles in a space about which no change is pending. */
-export function lostRolesOf(delta: StateChanges, space: string): LostRole[] {
-  return lossesOf(delta).flatMap(({ key, at, lost }) => {
+export function listLostRoles(delta: StateChanges, space: string): LostRole[] {
+  return listLosses(delta).flatMap(({ key, at, lost }) => {
     const user = memberOf(key);
     const isOpen = user !== undefined && at.space === space && delta.row(key).changes.length === 0;
     return isOpen ? [{ id: lost.serial, user, role: lostRole(lost) }] : [];
   });
 }
 
-function lossesOf(delta: StateChanges): Loss[] {
-  return [...delta.membershipKeys()]
+function listLosses(delta: StateChanges): Loss[] {
+  return [...delta.accessKeys()]
     .sort()
     .flatMap((key) =>
       delta.row(key).lost.map((lost) => ({ key, at: spaceKeyOf(key) as SpaceKey, lost })),
@@ -75,25 +75,28 @@ function lossesOf(delta: StateChanges): Loss[] {
 }
 
 /** A step-down comes last, because it takes the sender's own rights away. */
-function rankOf({ at }: Loss): number {
+function rankLoss({ at }: Loss): number {
   return at.path === STEPPED_DOWN ? 1 : 0;
 }
 
 function isSettled(delta: StateChanges, loss: Loss): boolean {
   const { key, at, lost } = loss;
   const { versions } = delta.row(key);
-  // An earlier release may have kept it.
+  // A lock is never sent again. Only earlier releases have kept one as lost.
   if (at.path === DELETED) return true;
   if (!isWithin(delta.meta.copied, key)) return false;
   if (lost.isWithdrawn) return !versions.some(({ dot }) => lost.context.covers(dot));
   if (isStepDown(key)) return versions.length > 0;
   if (memberOf(key) === undefined) return false;
-  // A user who has joined and left since the backup can stay unknown.
+  // If Bob joined and left after the backup, it is fine that the servers have no role for him.
   const role = roleNow(delta, loss) ?? (lost.isChoice ? "none" : undefined);
   return role === lostRole(lost) || versions.some((each) => isNewDecision(each, loss));
 }
 
-/** A member cannot overrule an admin, as by opening a link. */
+/**
+ * Whether the role was decided again after the restore. If Ann had removed Bob, his own join with
+ * an old link is no such decision.
+ */
 function isNewDecision(
   { dot, user, writtenAtMs = 0 }: StoredVersion,
   { key, lost }: Loss,
@@ -110,7 +113,7 @@ function roleNow(delta: StateChanges, { key, at }: Loss): Role | undefined {
 function lowersAccess(delta: StateChanges, loss: Loss): boolean {
   const { key, lost } = loss;
   if (memberOf(key) === undefined) return lost.isWithdrawn === true || isStepDown(key);
-  // Without a removal, a link would let an unknown user in.
+  // Send a removal even if the servers do not know the user, who could otherwise join with a link.
   return lostRole(lost) === "none" || isWeaker(lostRole(lost), roleNow(delta, loss) ?? "none");
 }
 

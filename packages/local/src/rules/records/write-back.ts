@@ -7,13 +7,21 @@
  */
 import { CausalContext } from "@vclock/clock";
 import { authorOfId } from "@vclock/protocol/internal";
-import { dropSpares, needFinder, withoutSpares } from "../cut/spares.js";
-import { localDot } from "../meta.js";
-import { headFinder } from "../records.js";
-import type { Change, StateChanges, Edit, Failure, StoredVersion } from "../state.js";
-import { isSameValue, versionsOf } from "../view.js";
-import { bytesOf } from "./check.js";
-import { edit } from "./edit.js";
+import {
+  type Change,
+  type Edit,
+  type Failure,
+  isLibraryWriteBack,
+  type StateChanges,
+  type StoredVersion,
+} from "../../device/state.js";
+import { isWrittenBackBy } from "../reasons.js";
+import { dropSpares, needFinder, withoutSpares } from "./spares.js";
+import { localDot } from "../../device/meta.js";
+import { headFinder } from "./collections.js";
+import { isSameValue, versionsOf } from "../../device/view.js";
+import { bytesOf } from "../../device/outbox/check.js";
+import { edit } from "../../device/outbox/edit.js";
 
 /** Any request can take a group of this size. Few records need more than one. */
 const GROUP_KEYS_MAX = 900;
@@ -26,19 +34,15 @@ export const NO_EFFECT: Partial<Change> = {
   context: CausalContext.empty,
 };
 
-export function isRescue({ writeBack }: Edit): boolean {
-  return writeBack?.by === "rescue" || writeBack?.by === "bystander";
+export function isRescue(change: Edit): boolean {
+  return isWrittenBackBy(change, "rescue") || isWrittenBackBy(change, "bystander");
 }
 
 /**
  * Whether it only completes a record, so that the app does not see it among the pending changes.
  */
 export function isCopy(change: Edit): boolean {
-  return isRescue(change) || change.writeBack?.by === "copy";
-}
-
-export function isLibraryWriteBack({ writeBack }: Edit): boolean {
-  return writeBack !== undefined && writeBack.by !== "undo";
+  return isRescue(change) || isWrittenBackBy(change, "copy");
 }
 
 /**
@@ -68,7 +72,7 @@ export function queueWriteBack(delta: StateChanges, edits: readonly Edit[]): voi
   }
 }
 
-/** Drops a refused group, with the unsent rest of its record. Their values are lost again. */
+/** After a group was refused, drops the unsent rest of its record. Their values are lost again. */
 export function giveUpWriteBack(
   delta: StateChanges,
   group: readonly Change[],
@@ -78,9 +82,9 @@ export function giveUpWriteBack(
   const rest = changesOfRecord(delta, key).filter(
     (each) => isLibraryWriteBack(each) && each.push === undefined && each.serial > serial,
   );
+  for (const change of rest) delta.setChange(change, undefined);
   const all = [...group, ...rest];
-  for (const change of all) delta.setChange(change, undefined);
-  const resent = all.filter((each) => each.writeBack?.by === "resend" && keepAsLost(delta, each));
+  const resent = all.filter((each) => isWrittenBackBy(each, "resend") && keepAsLost(delta, each));
   const head = headFinder(delta.meta)(key);
   // An admin's delete has met an edit. The author rescues the record, so nothing is missing.
   if (head !== undefined && error.code === "VC_NOT_ALLOWED" && hasOtherAuthor(delta, head))

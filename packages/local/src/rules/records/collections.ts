@@ -1,11 +1,22 @@
-/** Recognises the keys of records, whose layout the device otherwise ignores. @see SPEC.md C-6 */
+/**
+ * Recognises the keys of records. The copy remembers the prefixes of the app's collections, so that
+ * it can rescue their records even in a tab that has not opened them.
+ *
+ * @see SPEC.md C-6
+ */
 import type { Value } from "@vclock/protocol";
 import { isDeletedHead, mayBeHead } from "@vclock/protocol/internal";
 import { decodeVersion } from "@vclock/sdk";
 import type { Dot } from "@vclock/clock";
-import { groupBy } from "./group-by.js";
-import type { Meta } from "./meta.js";
-import type { StateChanges, StoredVersion } from "./state.js";
+import { groupBy } from "../../device/group-by.js";
+import type { Meta } from "../../device/meta.js";
+import type { StateChanges, StoredVersion } from "../../device/state.js";
+
+/** What the rules of records store in the device's meta. */
+export interface RecordsMeta extends Meta {
+  /** The prefixes of collections, the newest last. */
+  readonly collections?: readonly string[] | undefined;
+}
 
 /** Beyond this many, the oldest is forgotten until the app uses it again. */
 const COLLECTIONS_MAX = 1_024;
@@ -14,7 +25,7 @@ const FEW_COLLECTIONS = 64;
 const ANY_DOT = {} as Dot;
 
 export function needsDeclaring(
-  { collections = [] }: Meta,
+  { collections = [] }: RecordsMeta,
   prefix: string,
   isEdited: boolean,
 ): boolean {
@@ -22,13 +33,13 @@ export function needsDeclaring(
 }
 
 export function declareCollection(delta: StateChanges, prefix: string, isEdited: boolean): void {
-  const { collections = [] } = delta.meta;
+  const { collections = [] }: RecordsMeta = delta.meta;
   if (needsDeclaring(delta.meta, prefix, isEdited))
-    delta.setMeta({ collections: [...collections, prefix].slice(-COLLECTIONS_MAX) });
+    delta.setMeta<RecordsMeta>({ collections: [...collections, prefix].slice(-COLLECTIONS_MAX) });
 }
 
 /** Returns a function that gives the head of a key's record, if the key is in a collection. */
-export function headFinder({ collections }: Meta): (key: string) => string | undefined {
+export function headFinder({ collections }: RecordsMeta): (key: string) => string | undefined {
   const prefixes = new Set(collections);
   return (key) => {
     if (prefixes.size === 0) return undefined;

@@ -1,4 +1,4 @@
-/** The changes of membership in the outbox whose order matters. @see SPEC.md A-6 */
+/** Recognises the changes of membership whose order matters. @see SPEC.md A-6 */
 import {
   CONTENTS,
   DELETED,
@@ -9,8 +9,9 @@ import {
   roleIn,
   spaceKeyOf,
 } from "@vclock/protocol/internal";
-import type { Meta } from "../meta.js";
-import { bySerial, type Change, type StateChanges, type Edit } from "../state.js";
+import type { Meta } from "../../device/meta.js";
+import type { Change, Edit } from "../../device/state.js";
+import { isWrittenBackBy } from "../reasons.js";
 
 /**
  * Whether an edit removes another member. Leaving a space does not count, because the user's
@@ -22,8 +23,8 @@ export function isRemoval({ owner }: Meta, { key, value }: Pick<Edit, "key" | "v
 }
 
 /** Whether it lowers access again, after a restore (A-11). */
-export function isRestriction({ writeBack }: Edit): boolean {
-  return writeBack?.by === "restriction";
+export function isRestriction(change: Edit): boolean {
+  return isWrittenBackBy(change, "restriction");
 }
 
 /** Whether it is the request that empties a deleted space. */
@@ -53,12 +54,4 @@ export function goesAlone(change: Edit): boolean {
 export function goesFirst(meta: Meta, change: Change): boolean {
   if (isRestriction(change)) return memberOf(change.key) !== meta.owner.user;
   return change.group[1] === 1 && (isRemoval(meta, change) || isDeletion(change));
-}
-
-/** The unsent changes of membership, oldest first. */
-export function unsentMembership(delta: StateChanges): Change[] {
-  return [...delta.membershipKeys()]
-    .flatMap((key) => delta.row(key).changes)
-    .filter(({ push }) => push === undefined)
-    .sort(bySerial);
 }

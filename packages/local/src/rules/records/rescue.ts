@@ -10,11 +10,11 @@
 import { CausalContext, dotsEqual } from "@vclock/clock";
 import { type DatedValue, inRounds } from "@vclock/protocol/internal";
 import { isEqual } from "@vclock/sdk/internal";
-import { queueWriteBack } from "../outbox/write-back.js";
-import { isOfOwner } from "../owner.js";
-import { hasHead, keyFinder } from "../records.js";
-import type { StateChanges, Edit, Row, StoredVersion } from "../state.js";
-import { encodeValue, versionsOf } from "../view.js";
+import { queueWriteBack } from "./write-back.js";
+import { isOfOwner } from "../../device/owner.js";
+import { hasHead, keyFinder } from "./collections.js";
+import type { StateChanges, Edit, Row, StoredVersion } from "../../device/state.js";
+import { encodeValue, versionsOf } from "../../device/view.js";
 import { type PulledRecord, remainsOf, type RowsOfRecords } from "./removed.js";
 import { keepSpares } from "./spares.js";
 

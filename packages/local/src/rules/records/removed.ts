@@ -8,10 +8,10 @@ import {
   type RecordVersion,
 } from "@vclock/protocol/internal";
 import { decodeVersion } from "@vclock/sdk";
-import { localDot, type Meta } from "../meta.js";
-import { headFinder } from "../records.js";
-import type { Change, StateChanges, Row, StoredVersion } from "../state.js";
-import { versionsOf } from "../view.js";
+import { localDot, type Meta } from "../../device/meta.js";
+import { headFinder } from "./collections.js";
+import type { Change, StateChanges, Row, StoredVersion } from "../../device/state.js";
+import { versionsOf } from "../../device/view.js";
 
 /** One record, just after a pull. */
 export interface PulledRecord {

@@ -5,23 +5,23 @@
  * @see SPEC.md A-6
  */
 import { isWeaker, memberOf, roleIn, spaceKeyOf } from "@vclock/protocol/internal";
-import { liveJobs } from "../files/failed.js";
-import type { FileJob } from "../meta.js";
-import { isRestriction, unsentMembership } from "../outbox/removals.js";
-import type { Change, StateChanges } from "../state.js";
+import { liveJobs } from "../../device/files/failed.js";
+import type { FileJob } from "../../device/meta.js";
+import { isRestriction } from "./changes.js";
+import type { Change, StateChanges } from "../../device/state.js";
 
 /** The jobs that each such change waits for, by its serial. */
-export function awaitedJobs(delta: StateChanges): Map<number, FileJob[]> {
+export function findAwaitedJobs(delta: StateChanges): Map<number, FileJob[]> {
   const awaited = new Map<number, FileJob[]>();
   if (delta.meta.files.length === 0) return awaited;
   const { user } = delta.meta.owner;
-  const changes = unsentMembership(delta).filter(({ key }) => memberOf(key) !== undefined);
+  const changes = delta.unsentAccessChanges().filter(({ key }) => memberOf(key) !== undefined);
   for (const change of changes.filter((each) => memberOf(each.key) === user && endsWriting(each))) {
     const space = spaceKeyOf(change.key)?.space;
     const isInSpace = ({ key }: { readonly key: string }): boolean =>
       spaceKeyOf(key)?.space === space;
     const later = changes.filter((each) => each.serial >= change.serial && isInSpace(each));
-    // The uploads wait for these in turn (D-16).
+    // Uploads wait for any change of another member (D-16), and that would wait behind this one.
     if (later.some(({ key }) => key !== change.key)) continue;
     const jobs = liveJobs(delta).filter((job) => job.serial < change.serial && isInSpace(job.file));
     if (jobs.length > 0) awaited.set(change.serial, jobs);

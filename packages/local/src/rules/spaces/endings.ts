@@ -9,13 +9,13 @@
  * @see SPEC.md A-7
  */
 import { isMembership, spaceKeyOf } from "@vclock/protocol/internal";
-import type { FileJob } from "../meta.js";
-import { type Change, type StateChanges, type Failure, groupsOf } from "../state.js";
-import { separateUnsent } from "./merged.js";
-import { isDeletion } from "./removals.js";
+import type { FileJob } from "../../device/meta.js";
+import { type Change, type StateChanges, type Failure, groupsOf } from "../../device/state.js";
+import { separateUnsent } from "../../device/outbox/merged.js";
+import { isDeletion, isEmptying } from "./changes.js";
 
 /** Once a space is locked, the servers would refuse all other changes and files of it. */
-export function afterConfirmation(delta: StateChanges, changes: readonly Change[]): void {
+export function dropAfterLock(delta: StateChanges, changes: readonly Change[]): void {
   for (const { key: lock } of changes.filter((each) => isDeletion(each) && isFirst(each))) {
     const space = spaceKeyOf(lock)?.space;
     const isInSpace = (key: string): boolean => spaceKeyOf(key)?.space === space;
@@ -31,7 +31,7 @@ export function afterConfirmation(delta: StateChanges, changes: readonly Change[
 }
 
 /** @param before changes that were pending when a push was refused, and may be rejected now */
-export function afterRefusal(delta: StateChanges, before: readonly Change[]): void {
+export function endRefusedSeries(delta: StateChanges, before: readonly Change[]): void {
   for (const change of before.filter((each) => isFirst(each) && isMembership(each.key))) {
     const { key, serial } = change;
     const { rejected } = delta.row(key);
@@ -44,7 +44,8 @@ export function afterRefusal(delta: StateChanges, before: readonly Change[]): vo
       const explained = { ...own, error: cannotLock(own.error) };
       delta.setRow(key, { rejected: rejected.map((each) => (each === own ? explained : each)) });
     } else if (isDeletion(change) || !isDenied) {
-      // The space stays the user's. But a user who is denied leaving is no member anyway.
+      // The user is still a member, so the space must stay in their list. A leaving that is denied
+      // is the exception: it shows that they were removed already.
       dropUnsent(delta, isInSeries);
     }
   }
@@ -66,4 +67,10 @@ function cannotLock({ message }: Failure): Failure {
     code: "VC_OUTDATED_SERVER",
     message: `The servers cannot delete a whole space until they are upgraded. The device removes only the members and keys that it has, and no files. The servers say: ${message}`,
   };
+}
+
+/** The operator may have restored the backup to undo the deletion of a space. */
+export function dropLostDeletions(delta: StateChanges, requeued: readonly Change[]): void {
+  for (const change of requeued)
+    if (isDeletion(change) || isEmptying(change)) delta.setChange(change, undefined);
 }
