@@ -10,6 +10,7 @@ import { checkOptions } from "./check-options.js";
 import type { LocalCollection, StoredRecord } from "./records/api.js";
 import { apply, applyBatch, type Change } from "./records/write/apply.js";
 import { insert, remove } from "./records/write/changes.js";
+import { targetOfId, targetOfRecord } from "./records/write/target.js";
 import { update } from "./records/write/update.js";
 import type { Records } from "./records/collection.js";
 import type { AnyRecord } from "./records/model/decode.js";
@@ -163,8 +164,9 @@ class Adapter {
     // A row that was deleted and inserted again has its source only in the metadata.
     const stored = (syncMetadata as { [SOURCE]?: AnyRecord })[SOURCE];
     const synced = this.#reinserted.has(key as string) ? undefined : stored;
-    const target = this.#sources.get(modified) ?? synced ?? (key as string);
-    if (type === "update") return update(table, target, changes, "all");
+    const source = this.#sources.get(modified) ?? synced;
+    const target = source ? targetOfRecord(source) : targetOfId(key as string);
+    if (type === "update") return update(table, target, changes);
     return remove(table, target, (metadata as { forever?: unknown } | undefined)?.forever === true);
   }
 

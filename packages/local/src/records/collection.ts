@@ -28,8 +28,9 @@ import { checkQuery, ordered, type Query, readPage, select, unordered } from "./
 import { earlierChanges, isRecursion } from "./model/schema.js";
 import { checkId, readRecord, type Stored } from "./model/stored.js";
 import { type Table, tableOf, warnOfPlaceholder } from "./model/table.js";
-import type { Target } from "./write/target.js";
-import { update } from "./write/update.js";
+import { resolveTarget, type Target } from "./infer/target.js";
+import { inferUpdate } from "./infer/update.js";
+import { resolve } from "./write/update.js";
 
 /**
  * The records under a prefix, in a local copy or through a client of the SDK. The call reads
@@ -78,8 +79,9 @@ export async function transact<R>(build: (transaction: RecordTransaction) => R):
       return change.id;
     },
     update: (records, record, fields) =>
-      void changes.push(update(of(records), record, fields, "changed")),
-    delete: (records, record) => void changes.push(remove(of(records), record, false)),
+      void changes.push(inferUpdate(of(records), record, fields)),
+    delete: (records, record) =>
+      void changes.push(remove(of(records), resolveTarget(record), false)),
   });
   if (result instanceof Promise) {
     const hint = "Read the records first, and then call transact.";
@@ -166,22 +168,20 @@ export class Records {
   }
 
   async update(record: Target, fields: object): Promise<void> {
-    await apply([update(this.table, record, fields, "changed")]);
+    await apply([inferUpdate(this.table, record, fields)]);
   }
 
   async resolve(record: Target, fields: object): Promise<void> {
-    if (typeof record === "string")
-      throw new InvalidOptionError("resolve needs the record whose conflicts the user has seen");
-    await apply([update(this.table, record, fields, "resolve")]);
+    await apply([resolve(this.table, resolveTarget(record), fields)]);
   }
 
   async delete(record: Target, options: { readonly forever?: boolean } = {}): Promise<void> {
     checkOptions(options, "forever");
-    await apply([remove(this.table, record, options.forever === true)]);
+    await apply([remove(this.table, resolveTarget(record), options.forever === true)]);
   }
 
   async restore(record: Target): Promise<void> {
-    await apply([restore(this.table, record)]);
+    await apply([restore(this.table, resolveTarget(record))]);
   }
 
   async purge(): Promise<void> {

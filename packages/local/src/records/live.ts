@@ -5,6 +5,7 @@
 import { headKey, recordIdOf } from "@vclock/protocol/internal";
 import { InvalidOptionError } from "@vclock/sdk";
 import { firstWhere, pacer } from "../foundation/index.js";
+import { noteDelivery } from "./infer/whole-forms.js";
 import type { AnyRecord } from "./model/decode.js";
 import { EditBase, tick } from "./model/edit-base.js";
 import { type Query, readPage, select } from "./query.js";
@@ -145,14 +146,9 @@ export class LiveQuery {
     const at = last && isReached(last) ? firstWhere(records, isReached) : records.length;
     this.#isBlank = false;
     const before = records[at]?.id === stored.id ? records[at] : undefined;
-    const record = await select(
-      this.#table,
-      this.#query,
-      stored,
-      readAt,
-      before && EditBase.of(before),
-    );
-    if (record !== undefined) (EditBase.of(record) as EditBase).isShared = true;
+    const earlier = before && EditBase.of(before);
+    const record = await select(this.#table, this.#query, stored, readAt, earlier);
+    if (record !== undefined) noteDelivery(EditBase.of(record) as EditBase, earlier);
     const matching = record === undefined ? [] : [record];
     if (before === undefined && matching.length === 0) return;
     records.splice(at, before ? 1 : 0, ...matching);

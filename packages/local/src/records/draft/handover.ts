@@ -10,12 +10,11 @@ import { copyOf, type Fields, headKey, isFields, own } from "@vclock/protocol/in
 import { ClosedError, StoreFailedError, StoreFullError } from "@vclock/sdk";
 import { randomId, type UnloadNote } from "../../foundation/index.js";
 import { decode } from "../model/decode.js";
-import { contentOf, FieldsView } from "../model/fields.js";
+import { baseNames, contentOf, FieldsView, unstored } from "../model/fields.js";
 import { EditBase, tick } from "../model/edit-base.js";
 import { type Table, warn } from "../model/table.js";
 import { isSame } from "../model/values.js";
 import { apply, type Change } from "../write/apply.js";
-import { resolveTarget } from "../write/target.js";
 import { save } from "../write/update.js";
 import { storeValid } from "./store-valid.js";
 
@@ -93,7 +92,7 @@ async function takeOver(table: Table, note: UnloadNote): Promise<void> {
 /** Replaces what the user has seen or typed. Any other value stays, as a conflict. */
 function redo(table: Table, { id, seen }: Unsaved, edits: readonly UnsavedEdit[]): Change {
   const plan: Change["plan"] = async (now, tableInTransaction, transaction) => {
-    const before = await resolveTarget({ ...seen, id }).baseIn(tableInTransaction, now);
+    const before = baseOfNote(table, id, seen);
     const record = (await decode(tableInTransaction, now, { readAt: tick() }))?.record;
     const current = record && EditBase.of(record);
     const stored = contentOf(new FieldsView(table, id, now.versions).versions());
@@ -109,13 +108,18 @@ function redo(table: Table, { id, seen }: Unsaved, edits: readonly UnsavedEdit[]
         return { field, value, base: (isOwn && current) || before };
       });
     if (first === undefined) return { writes: [] };
-    return save(table, [first, ...others], before, () => {}).plan(
-      now,
-      tableInTransaction,
-      transaction,
-    );
+    const change = save(table, [first, ...others], current ?? before, () => {});
+    return change.plan(now, tableInTransaction, transaction);
   };
   return { table, id, plan };
+}
+
+/** A note names its base by values. It counts as read before all changes of this page. */
+function baseOfNote(table: Table, id: string, seen: Fields): EditBase {
+  const named = new Map(
+    Object.entries(seen).map(([field, value]) => [baseNames(table, field)[0], [unstored(value)]]),
+  );
+  return new EditBase(table, { id, named, heads: [], shown: seen, isChecked: true }, 0);
 }
 
 /** A form can set anything, such as a `File`, and a schema can return anything. */

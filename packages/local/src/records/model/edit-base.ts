@@ -1,6 +1,9 @@
 /**
- * Remembers what the user has seen and saved of a record. So an app can pass the same record to
- * every save, and never conflicts with itself.
+ * The base of an edit: the versions of a record that its user has seen, and their own saves since.
+ *
+ * Ann reads the title "bread", and saves "rye" and then "oat" with the same base. The second save
+ * replaces "rye", because that is her own. If Bob's "toast" has arrived meanwhile, it stays as a
+ * conflict, because it is not in her base.
  *
  * @see SPEC.md C-2
  */
@@ -8,7 +11,6 @@ import { CausalContext } from "@vclock/clock";
 import {
   among,
   fieldKey,
-  type Fields,
   headKey,
   isFields,
   isPlainObject,
@@ -21,13 +23,16 @@ import {
 import type { Outcome, Undone } from "../../foundation/index.js";
 import { fieldOfName, FieldsView } from "./fields.js";
 import { type Opened, PackedOpened } from "./opened.js";
-import { isContainer, mergedVersions, rebased } from "./parts.js";
+import { isContainer, mergedVersions } from "./parts.js";
 import type { Table } from "./table.js";
 import { isSame } from "./values.js";
 
-/** Vue and Svelte wrap records in proxies, which a weak map does not know. They leave functions. */
+/**
+ * An app's record carries its base in a function under this symbol. Vue and Svelte wrap records in
+ * proxies, which a weak map would not find, but they do not wrap functions.
+ */
 const BASE = Symbol.for("vclock.form");
-const forms = new WeakMap<object, EditBase>();
+const bases = new WeakMap<object, EditBase>();
 
 let ticks = 0;
 
@@ -36,7 +41,7 @@ export function tick(): number {
   return ++ticks;
 }
 
-/** One call that has stored some fields. */
+/** One call that has stored some fields on the device. The servers may still reject it. */
 export class Attempt {
   /** By key: what the call has replaced and written. */
   contexts: ReadonlyMap<string, CausalContext> = new Map();
@@ -73,7 +78,10 @@ export class Attempt {
     this.#listeners.push(listener);
   }
 
-  /** Otherwise an offline autosave would follow the outcomes of all its keystrokes. */
+  /**
+   * A later save has replaced this field. Once that holds for all, the outcome no longer matters.
+   * Without this, an offline autosave would keep a listener for each keystroke.
+   */
   release(field: string): void {
     if (this.#fields.delete(field) && this.#fields.size === 0) this.#ended.abort();
   }
@@ -85,9 +93,7 @@ export interface Save {
   /** The versions that the user knows under the names that their saves have changed. */
   readonly named: VersionsByField;
   readonly attempt: Attempt;
-  /** The names of all fields in the last call that passed this value. */
-  readonly passed: readonly string[];
-  /** The tick at which the saving form was read; `at` is the tick at which the value was stored. */
+  /** The tick at which the saving base was read; `at` is the tick at which the value was stored. */
   readonly readAt: number;
   readonly at: number;
 }
@@ -99,52 +105,51 @@ export interface FailedWrite {
   readonly context: CausalContext;
 }
 
-/** Shared by the forms that one subscription makes for a record, one after each change. */
+/** Shared by the bases that one subscription or draft makes for a record, one after each change. */
 interface Series {
   saves: Map<string, Save> | undefined;
-  /** The values that other changes have replaced since the user last saved these fields. */
-  replaced: Map<string, unknown> | undefined;
 }
 
 const NO_SAVES: ReadonlyMap<string, Save> = new Map();
 
-/** Most records are never saved, so the maps and sets of a form are made at their first use. */
+/** Most records are never saved, so the map of saves is made at its first use. */
 export class EditBase {
-  /** Whether the record is from a subscription, so that a row and a form may both save it. */
-  isShared = false;
+  /** Whether the record is from a subscription. */
+  isSubscribed = false;
   readonly opened: Opened;
   readonly readAt: number;
   readonly #table: Table;
   #saves: Map<string, Save> | undefined;
-  /** The merging fields for which the app has passed a value without its earlier saves. */
-  #buildsOnRecord: Set<string> | undefined;
   readonly #series: Series;
-  /** When the previous form of its series was read. */
+  /** When the previous base of its series was read. */
   readonly #earlierReadAt: number;
 
-  /** @param earlier the previous form of the same subscription */
+  /** @param earlier the previous base of the same subscription or draft */
   constructor(table: Table, opened: Opened, readAt: number, earlier?: EditBase) {
     this.opened = new PackedOpened(opened);
     this.readAt = readAt;
     this.#table = table;
-    this.#series = earlier ? earlier.#series : { saves: undefined, replaced: undefined };
+    this.#series = earlier ? earlier.#series : { saves: undefined };
     this.#earlierReadAt = earlier?.readAt ?? 0;
-    if (earlier === undefined) return;
-    this.#noteReplaced(earlier.opened.shown);
-    earlier.#forgetSavesBefore(readAt);
+    if (earlier) earlier.#forgetSavesBefore(readAt);
   }
 
   /** `undefined` for a copy of a record, as from `{ ...record }` or JSON. */
   static of(record: object): EditBase | undefined {
-    return forms.get(record) ?? (record as { [BASE]?: () => EditBase })[BASE]?.();
+    return bases.get(record) ?? (record as { [BASE]?: () => EditBase })[BASE]?.();
   }
 
   /** A backend's records get no symbol, because React's server components refuse those. */
   attachTo<R extends object>(record: R): R {
     const isInApp = this.#table.local !== undefined || "document" in globalThis;
     if (isInApp) Object.defineProperty(record, BASE, { value: () => this });
-    else forms.set(record, this);
+    else bases.set(record, this);
     return record;
+  }
+
+  /** The same object for all bases that one subscription or draft has read of a record. */
+  get series(): object {
+    return this.#series;
   }
 
   /** What the user has seen, with their own saves. */
@@ -167,8 +172,7 @@ export class EditBase {
     const named = new Map(this.named);
     for (const [name, versions] of this.opened.named) {
       const field = fieldOfName(this.#table, name);
-      const isSaved =
-        edited.includes(field) || this.#saved().get(field)?.attempt.isDoubtful === false;
+      const isSaved = edited.includes(field) || this.hasSaved(field);
       if (isSaved || isReserved(name) || named.get(name)?.length !== 0) continue;
       const rejected = versions.filter((each) => this.#undone(name, each)?.isRejected);
       named.set(name, rejected);
@@ -176,24 +180,9 @@ export class EditBase {
     return named;
   }
 
-  /**
-   * The value to store if the app passes one that it has made from the record, as in
-   * `[...record.labels, label]`. Such a value lacks the user's saves since the record was read.
-   */
-  rebased(field: string, value: unknown): unknown {
-    const kind = this.#table.merge.get(field);
-    const save = this.#saved().get(field);
-    if (kind === undefined || kind === "latest" || !save || save.attempt.isDoubtful) return value;
-    const result = rebased(kind, value, own(this.opened.shown, field), save.value);
-    // Without a new change, it is a form that takes back its own save, unless the app has already
-    // shown that it builds on the record.
-    if (result === undefined) return this.#buildsOnRecord?.has(field) ? save.value : value;
-    const lacksSaves =
-      kind === "set"
-        ? (result as unknown[]).length !== (value as unknown[]).length
-        : !isSame(result, value);
-    if (lacksSaves) (this.#buildsOnRecord ??= new Set()).add(field);
-    return result;
+  /** Whether the user has saved a field since the read, and that save has not failed. */
+  hasSaved(field: string): boolean {
+    return this.#saved().get(field)?.attempt.isDoubtful === false;
   }
 
   /** The value that the user believes a field to have. */
@@ -220,19 +209,12 @@ export class EditBase {
     });
   }
 
-  /** Whether the user has changed one of the passed fields since the last save. */
-  isChanged(field: string, fields: Fields): boolean {
-    if (this.failed(field).length > 0) return true;
-    return !isSame(fields[field], this.valueOf(field)) && !this.#isBehindRow(field, fields);
+  /** Whether storing a value would be an edit. After a failed save, any value is one. */
+  isChangedBy(field: string, value: unknown): boolean {
+    return this.failed(field).length > 0 || !isSame(value, this.valueOf(field));
   }
 
-  /** Whether a value is the one that another change has just replaced. */
-  setsBack(field: string, value: unknown): boolean {
-    const { replaced } = this.#series;
-    return replaced?.has(field) === true && isSame(replaced.get(field), value);
-  }
-
-  didSave(field: string, saved: Pick<Save, "value" | "named" | "attempt" | "passed">): void {
+  didSave(field: string, saved: Pick<Save, "value" | "named" | "attempt">): void {
     const saves = (this.#saves ??= new Map<string, Save>());
     const before = saves.get(field);
     const known = before && !before.attempt.isDoubtful ? before.named : [];
@@ -244,15 +226,6 @@ export class EditBase {
     saves.set(field, save);
     this.#series.saves ??= new Map();
     this.#series.saves.set(field, save);
-    this.#series.replaced?.delete(field);
-  }
-
-  /** @param fields all that a call has passed, changed or not */
-  didPass(fields: Fields): void {
-    const passed = Object.keys(fields);
-    for (const [field, save] of this.#saves ?? NO_SAVES)
-      if (passed.includes(field) && isSame(fields[field], save.value))
-        this.#saves?.set(field, { ...save, passed });
   }
 
   #undone(name: string, version: RecordVersion): (FailedWrite & Undone) | undefined {
@@ -268,33 +241,10 @@ export class EditBase {
     return isInHead ? head : fieldKey(head, name);
   }
 
-  #noteReplaced(before: Fields): void {
-    const { shown } = this.opened;
-    const { saves = NO_SAVES, replaced = new Map<string, unknown>() } = this.#series;
-    for (const field of Object.keys({ ...before, ...shown })) {
-      const value = own(shown, field);
-      const isOwn = saves.has(field) && isSame(saves.get(field)?.value, value);
-      if (!isOwn && !replaced.has(field) && !isSame(own(before, field), value))
-        replaced.set(field, own(before, field));
-    }
-    if (replaced.size > 0) this.#series.replaced = replaced;
-  }
-
   /**
-   * Whether a form passes the value that it opened with, after a list row has saved a newer one. A
-   * save counts as a row's if it had only some of the fields that the form passes.
-   */
-  #isBehindRow(field: string, fields: Fields): boolean {
-    const passed = this.#saves?.get(field)?.passed;
-    if (!this.isShared || passed === undefined) return false;
-    const isPart = passed.every((name) => Object.hasOwn(fields, name));
-    const isByRow = isPart && passed.length < Object.keys(fields).length;
-    return isByRow && isSame(fields[field], own(this.opened.shown, field));
-  }
-
-  /**
-   * An input that saves each keystroke gets a new record after each one. A keystroke that was saved
-   * through the previous record, too late for this one to show it, counts as a save of this form.
+   * The saves through this base, and those through earlier ones that were stored after it was read.
+   * Ann types "r" and "ry" into one record, and the next record, which shows only "r", arrives. Her
+   * "rye" through that record must replace "ry" too.
    */
   #saved(): ReadonlyMap<string, Save> {
     for (const [field, save] of this.#series.saves ?? NO_SAVES) {
@@ -308,8 +258,8 @@ export class EditBase {
   }
 
   /**
-   * A save matters only to the forms that were read after the saving one, and before it was stored.
-   * If this form is the only one, it takes the save, and the series need not keep it.
+   * A save matters only to the bases that were read after the saving one, and before it was stored.
+   * If this base is the only one, it takes the save, and the series need not keep it.
    */
   #forgetSavesBefore(nextReadAt: number): void {
     const { saves } = this.#series;
@@ -320,7 +270,7 @@ export class EditBase {
     if (saves.size === 0) this.#series.saves = undefined;
   }
 
-  /** Another form's save of a field that merges lacks what only this record shows. */
+  /** Adds to a save through an earlier base what other users have since merged into its field. */
   #valueWith(field: string, { value, named }: Save): unknown {
     const view = new FieldsView(
       this.#table,

@@ -29,7 +29,6 @@ import {
   withValue,
 } from "@vclock/protocol/internal";
 import { InvalidValueError } from "@vclock/sdk";
-import { isSame } from "./values.js";
 
 const AS_IN_BASE = "base";
 const FIRST_PARTS_MAX = 200;
@@ -222,35 +221,6 @@ export function partsOfBase(kind: PartKind, field: string, base: unknown): [stri
 
 function hidesBase(part: Versions | undefined): boolean {
   return part !== undefined && !part.some((each) => valueOfVersion(each) === AS_IN_BASE);
-}
-
-/**
- * Combines a value that the app has made from a record with the user's saves since it was read.
- *
- * @param read the field in that record
- * @param saved the field with those saves
- * @returns `undefined` if the passed value has no new change
- */
-export function rebased(kind: PartKind, passed: unknown, read: unknown, saved: unknown): unknown {
-  if (!isContainer(kind, passed) || !isContainer(kind, saved)) return passed;
-  const entriesOf = (value: unknown): Map<unknown, unknown> => {
-    if (!isContainer(kind, value)) return new Map();
-    const members =
-      kind === "set" ? (value as unknown[]).map((each) => [each, true] as const) : undefined;
-    return new Map<unknown, unknown>(members ?? Object.entries(value as object));
-  };
-  const wanted = entriesOf(passed);
-  const before = entriesOf(read);
-  const result = entriesOf(saved);
-  const isNew = (key: unknown): boolean =>
-    !isSame(wanted.get(key), before.get(key)) && !isSame(wanted.get(key), result.get(key));
-  const changed = [...wanted.keys(), ...before.keys()].filter(isNew);
-  if (changed.length === 0) return undefined;
-  for (const key of changed) {
-    if (wanted.has(key)) result.set(key, wanted.get(key));
-    else result.delete(key);
-  }
-  return kind === "set" ? [...result.keys()] : Object.fromEntries(result);
 }
 
 /** Removes all parts that the user has seen. */

@@ -21,7 +21,7 @@ import { noteDelete, noteSave, withSavesSince } from "./recent.js";
 import { check, fieldsOf } from "../model/schema.js";
 import { readRecord, type Stored } from "../model/stored.js";
 import type { Table } from "../model/table.js";
-import { resolveTarget, noRecord, type Target } from "./target.js";
+import { type EditTarget, noRecord, targetOfId } from "./target.js";
 import { update } from "./update.js";
 import { isSame } from "../model/values.js";
 
@@ -59,7 +59,7 @@ export function insert(table: Table, given: object, inserted?: (made: AnyRecord)
 export function upsert(table: Table, given: object): Change {
   const fields = fieldsOf(given);
   const { id } = given as { id: string };
-  const asUpdate = update(table, id, given, "changed");
+  const asUpdate = update(table, targetOfId(id), given);
   const plan: Change["plan"] = async (now, tableInTransaction, transaction) => {
     if (exists(table, now)) return asUpdate.plan(now, tableInTransaction, transaction);
     // The record may exist on the servers, and stored defaults would hide its values. So only those
@@ -79,16 +79,14 @@ export function upsert(table: Table, given: object): Change {
   return { table, id, plan };
 }
 
-export function remove(table: Table, target: Target, isForever: boolean): Change {
-  const resolved = resolveTarget(target);
-  const { id } = resolved;
+export function remove(table: Table, target: EditTarget, isForever: boolean): Change {
+  const { id, record } = target;
   // Another user may have restored the record since the user saw it among the deleted ones.
-  if (typeof target !== "string" && target.$deleted !== undefined)
+  if (record?.$deleted !== undefined)
     return isForever ? purge(table, id) : { table, id, plan: () => ({ writes: [] }) };
   if (isForever && isForeign(table, id)) return removeForeign(table, id);
   const plan = async (now: Stored, tableInTransaction: Table): Promise<Plan> => {
-    const base =
-      typeof target === "string" ? undefined : await resolved.baseIn(tableInTransaction, now);
+    const base = record && (await target.baseIn(tableInTransaction, now));
     const seen = base
       ? { named: withSavesSince(table, base), heads: base.opened.heads }
       : seenIn(now);
@@ -121,10 +119,9 @@ export function purge(table: Table, id: string): Change {
   return { table, id, onlyRemoves: true, plan };
 }
 
-export function restore(table: Table, target: Target): Change {
-  const { id } = resolveTarget(target);
+export function restore(table: Table, { id, record }: EditTarget): Change {
   // With an id, as with a record in conflict, the user keeps what is shown.
-  const isUndo = typeof target !== "string" && target.$conflicts?.$deleted === undefined;
+  const isUndo = record !== undefined && record.$conflicts?.$deleted === undefined;
   const plan: Change["plan"] = async (stored, _, transaction) => {
     const isPending = stored.deletes.some((each) => "pending" in each);
     const isOneGroup = stored.versions.size < GROUP_KEYS_MAX;

@@ -1,12 +1,12 @@
 /**
- * What this program has lately done to records, through any form. A page often holds one record for
- * its buttons, and edits through another, and the user has seen the changes of both.
+ * A log of what this program has lately saved and deleted. A page often holds one record for its
+ * buttons, and edits through a draft. If Ann types a title and then presses Delete, her own title
+ * must not count as an unseen edit that keeps the record.
  */
-import { headKey, valueOfVersion, type VersionsByField } from "@vclock/protocol/internal";
+import { headKey, type RecordVersion, type VersionsByField } from "@vclock/protocol/internal";
 import { unstored } from "../model/fields.js";
 import { type EditBase, tick } from "../model/edit-base.js";
 import type { Table } from "../model/table.js";
-import { isSame } from "../model/values.js";
 
 /** How many records a copy or a client remembers. */
 const RECORDS_MAX = 1_000;
@@ -28,13 +28,13 @@ export function noteDelete(table: Table, id: string): void {
   note(table, id, undefined);
 }
 
-/** Whether the user has deleted the record since a form was read. */
+/** Whether the user has deleted the record since a base was read. */
 export function isDeletedSince(table: Table, { opened, readAt }: EditBase): boolean {
   const recent = recentOf(table, opened.id);
   return recent !== undefined && recent.saved === undefined && recent.at > readAt;
 }
 
-/** What a form has seen, with the user's later saves through other forms. */
+/** The versions of a base, with the user's later saves through other bases. */
 export function withSavesSince(table: Table, base: EditBase): VersionsByField {
   const { at = 0, saved = [] } = recentOf(table, base.opened.id) ?? {};
   const named = new Map(base.named);
@@ -43,10 +43,9 @@ export function withSavesSince(table: Table, base: EditBase): VersionsByField {
   return named;
 }
 
-/** Whether a name shows what this program has last saved under it. */
-export function isOwnSave(table: Table, id: string, name: string, named: VersionsByField): boolean {
-  const [saved] = recentOf(table, id)?.saved?.get(name) ?? [];
-  return saved !== undefined && isSame(valueOfVersion(saved), valueOfVersion(named.get(name)?.[0]));
+/** The version that this program has last saved under a name. */
+export function lastSaved(table: Table, id: string, name: string): RecordVersion | undefined {
+  return recentOf(table, id)?.saved?.get(name)?.[0];
 }
 
 function recentOf({ store, prefix }: Table, id: string): Recent | undefined {

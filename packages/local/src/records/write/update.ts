@@ -1,4 +1,9 @@
-/** Plans the changes that edit a record: updates, resolves and the saves of drafts. */
+/**
+ * Plans the changes that edit a record. Each names its base, and writes only what differs from it.
+ * If Ann ticks a card while Bob renames it, her change has no title, so both edits hold.
+ *
+ * @see SPEC.md C-2
+ */
 import { type Fields, planEdit, valueOfVersion } from "@vclock/protocol/internal";
 import { InvalidOptionError, InvalidValueError } from "@vclock/sdk";
 import type { Change, Plan } from "./apply.js";
@@ -18,58 +23,64 @@ import { isDeletedSince, noteSave } from "./recent.js";
 import { fieldsOf } from "../model/schema.js";
 import type { Stored } from "../model/stored.js";
 import { type Table, warn } from "../model/table.js";
-import { resolveTarget, noRecord, type Target, USE_DRAFT } from "./target.js";
+import { type EditTarget, noRecord } from "./target.js";
 
 const OVERFLOW =
   "a field has so many values in conflict that edits replace the oldest. " +
   'Resolve conflicts, or give such a field the merge "latest".';
 
-/**
- * @param mode `changed` leaves out the fields that the user has not changed. `all` is for the edit
- * of a row in a list, which has only changed fields
- */
-export function update(
-  table: Table,
-  target: Target,
-  given: object,
-  mode: "changed" | "all" | "resolve",
-): Change {
-  const resolved = resolveTarget(target);
+export function update(table: Table, target: EditTarget, given: object): Change {
   const fields = fieldsOf(given);
-  checkSameId(given, resolved.id);
-  const passed = mode === "all" ? {} : fields;
+  checkSameId(given, target.id);
   const plan = async (now: Stored, tableInTransaction: Table): Promise<Plan> => {
-    const isById = typeof target === "string";
+    const isById = target.record === undefined;
     if (isById && !exists(table, now)) throw noRecord(now);
-    const base = await resolved.baseIn(tableInTransaction, now, mode === "changed" ? fields : {});
-    checkNotDeleted(table, now, base);
-    // After a rejected insert, none of the record's values is stored.
-    const isUndone = now.state === "absent" && table.foundation?.undone(now.key) !== undefined;
-    // A choice that equals a default is stored too, because the servers may have another value.
-    const isDefault = (field: string): boolean =>
-      isById && fields[field] !== undefined && !base.named.has(baseNames(table, field)[0]);
-    const updates = Object.keys(fields)
-      .filter(
-        (field) =>
-          mode !== "changed" || isUndone || isDefault(field) || base.isChanged(field, fields),
-      )
-      .map((field) => {
-        const value = mode === "changed" ? base.rebased(field, fields[field]) : fields[field];
-        return { field, value, base };
-      });
-    if (mode === "changed") warnOfStaleForm(table, updates, fields);
-    if (mode === "resolve" && now.isOneKey) checkResolvesAll(target as AnyRecord, fields);
-    const planned = await edit(tableInTransaction, now, base, updates, {
-      resolves: mode === "resolve",
-      passed,
-    });
-    const done = (): void => {
-      base.didPass(passed);
-      planned.done?.();
-    };
-    return { ...planned, done };
+    const base = await target.baseIn(tableInTransaction, now);
+    const updates = updatesOf(table, now, base, fields, isById);
+    return planUpdates(tableInTransaction, now, base, updates);
   };
-  return { table, id: resolved.id, plan };
+  return { table, id: target.id, plan };
+}
+
+/**
+ * The fields that differ from the base.
+ *
+ * @param storesDefaults whether a value that equals its default counts too. A new device shows the
+ *   default theme, and Ann chooses just that, while the servers still have her earlier choice
+ * @throws {NoRecordError}
+ */
+export function updatesOf(
+  table: Table,
+  now: Stored,
+  base: EditBase,
+  fields: Fields,
+  storesDefaults: boolean = false,
+): FieldUpdate[] {
+  checkNotDeleted(table, now, base);
+  // After a rejected insert, none of the record's values is stored.
+  const isUndone = now.state === "absent" && table.foundation?.undone(now.key) !== undefined;
+  const isDefault = (field: string): boolean =>
+    storesDefaults && fields[field] !== undefined && !base.named.has(baseNames(table, field)[0]);
+  return Object.entries(fields)
+    .filter(([field, value]) => isUndone || isDefault(field) || base.isChangedBy(field, value))
+    .map(([field, value]) => ({ field, value, base }));
+}
+
+/** Writes these fields in place of all their values that the base has in conflict. */
+export function resolve(table: Table, target: EditTarget, given: object): Change {
+  const { id, record } = target;
+  if (record === undefined)
+    throw new InvalidOptionError("resolve needs the record whose conflicts the user has seen");
+  const fields = fieldsOf(given);
+  checkSameId(given, id);
+  const plan = async (now: Stored, tableInTransaction: Table): Promise<Plan> => {
+    const base = await target.baseIn(tableInTransaction, now);
+    checkNotDeleted(table, now, base);
+    if (now.isOneKey) checkResolvesAll(record, fields);
+    const updates = Object.entries(fields).map(([field, value]) => ({ field, value, base }));
+    return planUpdates(tableInTransaction, now, base, updates, true);
+  };
+  return { table, id, plan };
 }
 
 /** @throws {InvalidValueError} */
@@ -92,10 +103,7 @@ export function save(
 ): Change {
   const plan = async (now: Stored, tableInTransaction: Table): Promise<Plan> => {
     checkNotDeleted(table, now, updates[0].base);
-    const planned = await edit(tableInTransaction, now, latest, updates, {
-      resolves: false,
-      passed: {},
-    });
+    const planned = await planUpdates(tableInTransaction, now, latest, updates);
     if (planned.attempt) started(planned.attempt);
     return planned;
   };
@@ -107,12 +115,16 @@ function checkNotDeleted(table: Table, now: Stored, base: EditBase): void {
   if (!exists(table, now) && isDeletedSince(table, base)) throw noRecord(now);
 }
 
-async function edit(
+/**
+ * @param base has the other fields, in case the record is gone
+ * @param resolves whether to replace the values in conflict, too
+ */
+export async function planUpdates(
   table: Table,
   now: Stored,
   base: EditBase,
   updates: readonly FieldUpdate[],
-  { resolves, passed }: { readonly resolves: boolean; readonly passed: Fields },
+  resolves: boolean = false,
 ): Promise<Plan> {
   if (updates.length === 0) return { writes: [] };
   const isGone = now.state === "absent" || now.state === "broken";
@@ -127,10 +139,11 @@ async function edit(
   );
 
   const hasDefaults = table.defaults.has(now.id);
-  // With defaults, a head would have only the edited fields, and hide those of another device.
+  // A record with defaults is never created as one key. That key would have only the fields that
+  // Ann has edited, and would hide those that she has edited on another device.
   const [head = unstored(table.oneKey && !hasDefaults ? {} : true), ...others] = base.opened.heads;
   const isReset = hasDefaults && now.state === "deleted";
-  const failed = updates.flatMap((update) => update.base.failed(update.field));
+  const failed = updates.flatMap((each) => each.base.failed(each.field));
   const writes = planEdit(now, {
     edits: edits.flat(),
     nowMs: Date.now(),
@@ -146,7 +159,7 @@ async function edit(
   const done = (): void => {
     for (const [at, { field, value, base: editor }] of updates.entries()) {
       const saved = afterEdits(editor.named, edits[at] ?? []);
-      editor.didSave(field, { value, named: saved, attempt, passed: Object.keys(passed) });
+      editor.didSave(field, { value, named: saved, attempt });
       noteSave(table, now.id, saved);
     }
   };
@@ -154,8 +167,9 @@ async function edit(
 }
 
 /**
- * A key cannot say that its field is absent. So while the latest head lacks a field that another
- * has, the record stays one key, and its fields do not merge.
+ * Parts need a key for each field. If Ann's head has removed the note and Bob's concurrent head
+ * still has it, those keys could not show her removal. So such a record stays one key until the
+ * conflict is resolved, and its fields do not merge meanwhile.
  */
 function mayHaveParts({ isOneKey, versions }: Stored): boolean {
   return (
@@ -167,17 +181,7 @@ function withoutParts(table: Table): Table {
   return { ...table, merge: new Map([...table.merge].filter(([, kind]) => kind === "latest")) };
 }
 
-/**
- * A form library keeps the values that it started with, while a subscription passes on the record's
- * new ones. The next save of the whole form then undoes another user's edit.
- */
-function warnOfStaleForm(table: Table, updates: readonly FieldUpdate[], fields: Fields): void {
-  if (Object.keys(fields).length < 2) return;
-  for (const { field } of updates.filter((each) => each.base.setsBack(each.field, each.value)))
-    warn(table, `update has set back the field ${field}, which had just changed. ${USE_DRAFT}`);
-}
-
-/** One write replaces all siblings of a key, so it would drop the edits of the other fields. */
+/** In a record that is one key, resolving only the title would also drop Bob's competing note. */
 function checkResolvesAll({ $conflicts = {} }: AnyRecord, patch: Fields): void {
   const open = Object.keys($conflicts).filter(
     (each) => isField(each) && !Object.hasOwn(patch, each),
