@@ -1,7 +1,7 @@
 /** The request channel, against a real server. */
 import { ValueTag } from "@vclock/protocol";
 import { expect, it } from "vitest";
-import { foundationOf } from "../src/foundation/index.js";
+import { foundationOf, getChannel } from "../src/foundation/index.js";
 import { accessFileOf, open, startWorld } from "./support/world.js";
 
 const TERMS = { consistency: "quorum", session: undefined } as const;
@@ -16,7 +16,7 @@ function update(key: string, bytes: number) {
 }
 
 it("takes several requests at once, up to the largest value", async () => {
-  const { channel } = foundationOf((await (await startWorld()).device()).local);
+  const channel = getChannel(foundationOf((await (await startWorld()).device()).local));
   const invalid = { ...update("b/1", 1), ttlMs: 0.5 };
   await expect(channel.request(invalid, ANYONE)).rejects.toMatchObject({ code: "VC_BAD_REQUEST" });
   const sizes = [1024 * 1024, 1, 300_000];
@@ -34,7 +34,7 @@ it("sends only under the owner's name, and asks for the token before it gives up
   const rules = { read: [""], watch: [""], write: ["b/"] };
   const world = await startWorld({ accessFile: await accessFileOf({ ann: rules, bob: rules }) });
   let token = "bob";
-  const { channel } = foundationOf((await world.device({ token: () => token })).local);
+  const channel = getChannel(foundationOf((await world.device({ token: () => token })).local));
   const write = (key: string) => channel.request(update(key, 1), { owner: { user: "ann" } });
   await expect(write("b/1")).rejects.toMatchObject({ detail: "other-user" });
   token = "ann";
@@ -46,8 +46,8 @@ it("sends only under the owner's name, and asks for the token before it gives up
 it("rejects without a server, after an abort, and when the copy closes", async () => {
   const local = await open();
   const codeOf = (signal?: AbortSignal) =>
-    foundationOf(local)
-      .channel.request(read("b/1"), { ...ANYONE, signal })
+    getChannel(foundationOf(local))
+      .request(read("b/1"), { ...ANYONE, signal })
       .catch(({ code }) => code);
   expect(await codeOf()).toBe("VC_NO_SERVER");
   const caller = new AbortController();
@@ -55,4 +55,11 @@ it("rejects without a server, after an abort, and when the copy closes", async (
   caller.abort();
   await local.close();
   expect(await Promise.all([...codes, codeOf()])).toEqual(["VC_ABORTED", "VC_CLOSED", "VC_CLOSED"]);
+});
+
+it("rejects if it is first used after the copy has closed", async () => {
+  const local = await open();
+  await local.close();
+  const request = getChannel(foundationOf(local)).request(read("b/1"), ANYONE);
+  await expect(request).rejects.toMatchObject({ code: "VC_CLOSED" });
 });

@@ -2,7 +2,7 @@
 import { randomBytes } from "node:crypto";
 import { expect, it } from "vitest";
 import { type FileRef, type Files, openFiles } from "../src/files.js";
-import { foundationOf } from "../src/foundation/index.js";
+import { foundationOf, getChannel } from "../src/foundation/index.js";
 import { accessFileOf, eventually, startWorld } from "./support/world.js";
 
 const CHUNK = 256 * 1024;
@@ -23,7 +23,7 @@ async function deviceOf(world: Awaited<ReturnType<typeof startWorld>>, token?: s
 
 /** Counts the requests of a device that wait for their replies. */
 function watchRequests({ local }: Awaited<ReturnType<typeof deviceOf>>) {
-  const { channel } = foundationOf(local);
+  const channel = getChannel(foundationOf(local));
   const request = channel.request.bind(channel);
   const counts = { all: 0, open: 0, openMax: 0 };
   channel.request = (...args) => {

@@ -1,7 +1,7 @@
 /** What the layers of a copy rely on. @see SPEC.md F-1 to F-4 */
 import { remove } from "@vclock/sdk";
 import { describe, expect, it } from "vitest";
-import { foundationOf, type Write } from "../src/foundation/index.js";
+import { foundationOf, housekeep, type Write } from "../src/foundation/index.js";
 import { type Local, memoryStorage } from "../src/index.js";
 import { openSpaces } from "../src/spaces.js";
 import { startIssuer } from "./support/issuer.js";
@@ -76,9 +76,9 @@ describe("transactions", () => {
 });
 
 describe("housekeeping", () => {
-  async function housekeep(local: Local, writes: Write[], before = async () => {}) {
+  async function writeAsJob(local: Local, writes: Write[], before = async () => {}) {
     let isConfirmed;
-    await foundationOf(local).housekeep(async (housekeeping) => {
+    await housekeep(foundationOf(local), async (housekeeping) => {
       await before();
       isConfirmed = await housekeeping.write(writes);
     });
@@ -88,7 +88,7 @@ describe("housekeeping", () => {
   it("is dropped without a trace if the servers refuse it", async () => {
     const { local, sync, events } = await start(true);
     await sync();
-    expect(await housekeep(local, [["a/denied", 1]])).toBe(false);
+    expect(await writeAsJob(local, [["a/denied", 1]])).toBe(false);
     expect(local.status).toMatchObject({ pending: 0, rejected: 0, error: undefined });
     expect(events).toEqual([]);
   });
@@ -100,7 +100,7 @@ describe("housekeeping", () => {
     const { context } = await local.read("a/own/k");
     await (await world.client("ann")).update("a/own/k", "later", { context: "none" });
     await sync();
-    void housekeep(local, [["a/own/k", remove, { context }]]);
+    void writeAsJob(local, [["a/own/k", remove, { context }]]);
     await sync();
     expect(await valuesOf(local, "a/own/k")).toEqual(["later"]);
   });
@@ -115,7 +115,7 @@ describe("housekeeping", () => {
       await local.resend();
       await eventually(() => expect(local.status).toMatchObject({ online: true, pending: 0 }));
     };
-    expect(await housekeep(local, [["a/own/snapshot", 1]], lose)).toBe(false);
+    expect(await writeAsJob(local, [["a/own/snapshot", 1]], lose)).toBe(false);
     expect(events).toMatchObject([{ type: "reset" }]);
   });
 
@@ -128,9 +128,9 @@ describe("housekeeping", () => {
     await ann.sync();
     await ann.goOffline();
     await space.remove("app:bob");
-    const written = housekeep(ann.local, [[`${space.prefix}snapshot`, 1]]);
+    const written = writeAsJob(ann.local, [[`${space.prefix}snapshot`, 1]]);
     // Outside the space, it is tried at once.
-    expect(await housekeep(ann.local, [["users/ann/snapshot", 1]])).toBe(false);
+    expect(await writeAsJob(ann.local, [["users/ann/snapshot", 1]])).toBe(false);
     await ann.sync();
     expect(await written).toBe(true);
     const counterOf = async (path: string) =>

@@ -21,6 +21,14 @@ import {
   valuesOf,
 } from "./support/world.js";
 
+it("openLocal alone has less than 92 KB with gzip, and none of what only some layers need", async () => {
+  const code = await bundle('export { openLocal } from "@vclock/local";');
+  // One text each from the request channel, the queue of files and housekeeping.
+  for (const text of ["requests of this device are waiting", "retryQuota", "housekeeping has no"])
+    expect(code.includes(text), text).toBe(false);
+  expect(gzipSync(code, { level: 9 }).length).toBeLessThan(92_000);
+}, 120_000);
+
 it("an app with records, React, spaces and files has less than 130 KB of our code with gzip, and presence adds less than 5", async () => {
   const entries = ["", "/spaces", "/files"].map((path) => `@vclock/local${path}`);
   const ofRecords = Object.keys(records).filter((name) => name !== "followRecords");

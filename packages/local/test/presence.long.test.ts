@@ -1,7 +1,7 @@
 /** Presence with real servers. `presence-machine.long.test.ts` has its timing. */
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import type { DeviceFoundation } from "../src/foundation/device-foundation.js";
-import { foundationOf } from "../src/foundation/index.js";
+import { foundationOf, getChannel } from "../src/foundation/index.js";
 import { memoryStorage } from "../src/index.js";
 import { openPresence } from "../src/presence.js";
 import { PRESENCE, seenBy, SPACE, startTeam } from "./support/presence.js";
@@ -187,7 +187,7 @@ describe("presence", { timeout: 120_000 }, () => {
     const { local } = await (await startTeam(oneServer)).deviceOf("bob");
     await local.synced();
     // To an earlier release, the prefix is one that no end user has a permission for.
-    const { channel } = foundationOf(local);
+    const channel = getChannel(foundationOf(local));
     const request = channel.request.bind(channel);
     vi.spyOn(channel, "request").mockImplementation((asked, options) =>
       request(asked.type === "changes" ? { ...asked, prefix: "other/" } : asked, options),

@@ -1,6 +1,6 @@
 /** What an app can do while a snapshot is on its way to the servers. */
 import { expect, it, onTestFinished, vi } from "vitest";
-import { foundationOf } from "../src/foundation/index.js";
+import { foundationOf, getChannel, housekeep } from "../src/foundation/index.js";
 import { deviceOf, freshText, keysOf, line } from "./support/text.js";
 import { eventually, startWorld } from "./support/world.js";
 
@@ -8,7 +8,7 @@ import { eventually, startWorld } from "./support/world.js";
 async function duringSnapshot() {
   const world = await startWorld();
   const ann = await deviceOf(world, { timeoutMs: 600_000 }, false);
-  const { channel } = foundationOf(ann.local);
+  const channel = getChannel(foundationOf(ann.local));
   const request = channel.request.bind(channel);
   const sent = vi.spyOn(channel, "request").mockImplementationOnce((...args) => {
     ann.link.set({ toServer: "pass", toClient: "hold" });
@@ -40,7 +40,7 @@ it("a document closes although the server is silent", async () => {
 
 it("an abort rejects synced, even if only housekeeping is left", async () => {
   const { local } = await (await startWorld()).device();
-  void foundationOf(local).housekeep(() => new Promise((end) => onTestFinished(() => end())));
+  void housekeep(foundationOf(local), () => new Promise((end) => onTestFinished(() => end())));
   await expect(local.synced({ signal: AbortSignal.timeout(1_000) })).rejects.toMatchObject({
     code: "VC_ABORTED",
   });

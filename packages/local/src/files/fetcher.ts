@@ -1,6 +1,6 @@
 /** Decides when each download runs, and caches its result. */
 import { onAbort } from "@vclock/sdk/internal";
-import { failureOf, type Foundation } from "../foundation/index.js";
+import { failureOf, type Foundation, getChannel } from "../foundation/index.js";
 import { attempt, type Download, type Outcome } from "./download.js";
 import type { FileCache } from "./file-cache.js";
 import { CHUNK_BYTES } from "./layout.js";
@@ -63,7 +63,7 @@ export class Fetcher {
   async #attempt(download: Download): Promise<Outcome> {
     const { file } = download;
     // A user is waiting, and `watch` has pauses of its own.
-    this.#foundation.channel.retry();
+    getChannel(this.#foundation).retry();
     const ended = new AbortController();
     if (download.signal.aborted) ended.abort();
     const forget = onAbort(download.signal, () => ended.abort());

@@ -2,8 +2,10 @@
 import { ClosedError, StoreFullError } from "@vclock/sdk";
 import {
   failureOf,
+  type FileQueue,
   type FileStorage,
   type Foundation,
+  getFileQueue,
   storageError,
   type StoredFile,
 } from "../foundation/index.js";
@@ -16,13 +18,15 @@ const FILE_BYTES_MIN = 16 * 1024;
 export class FileCache {
   cacheBytesMax: number = 100 * 1024 * 1024;
   readonly #foundation: Foundation;
+  readonly #queue: FileQueue;
   readonly #storage: FileStorage;
   #trimming: Promise<void> = Promise.resolve();
   #nextTrim: Promise<void> | undefined;
 
   constructor(foundation: Foundation) {
     this.#foundation = foundation;
-    this.#storage = foundation.files.openStorage();
+    this.#queue = getFileQueue(foundation);
+    this.#storage = this.#queue.openStorage();
   }
 
   /** Damaged content counts as absent. */
@@ -39,7 +43,7 @@ export class FileCache {
    */
   async add(file: FileRef, blob: Blob, addJob: () => Promise<void>): Promise<void> {
     const name = this.#nameOf(file);
-    const { newFileMs } = this.#foundation.files;
+    const { newFileMs } = this.#queue;
     const write = (): Promise<void> =>
       guarded(this.#storage.write(name, blob, this.#foundation.now().wallMs + newFileMs));
     try {
@@ -73,11 +77,11 @@ export class FileCache {
   async trim(bytesMax: number = this.cacheBytesMax): Promise<void> {
     const stored = await guarded(this.#storage.list());
     // Refresh the state after listing the files, so that it is at least as new as the list.
-    await this.#foundation.files.refresh();
+    await this.#queue.refresh();
     const nowMs = this.#foundation.now().wallMs;
     const isNew = ({ usedAtMs }: StoredFile): boolean =>
-      usedAtMs > nowMs && usedAtMs <= nowMs + this.#foundation.files.newFileMs;
-    const jobs = this.#foundation.files.pending().filter(({ type }) => type === "upload");
+      usedAtMs > nowMs && usedAtMs <= nowMs + this.#queue.newFileMs;
+    const jobs = this.#queue.pending().filter(({ type }) => type === "upload");
     const uploads = new Set(jobs.map(({ file }) => this.#nameOf(file)));
     const cached = stored.filter((each) => !uploads.has(each.name) && !isNew(each));
     let bytes = 0;
@@ -109,13 +113,12 @@ export class FileCache {
   }
 
   #nameOf(file: FileRef): string {
-    return this.#foundation.files.nameOf(file);
+    return this.#queue.nameOf(file);
   }
 
   #mayKeep(name: string): boolean {
-    const { files } = this.#foundation;
     const [generation, , ...words] = name.split(" ");
-    return generation === files.generation && files.mayKeep(words.join(" "));
+    return generation === this.#queue.generation && this.#queue.mayKeep(words.join(" "));
   }
 }
 

@@ -16,6 +16,8 @@ import {
   type FileWorker,
   type Foundation,
   foundationOf,
+  getChannel,
+  getFileQueue,
   type QueueChange,
 } from "../foundation/index.js";
 import type { FileRef, Files, FilesOptions, FileState, PendingFile } from "./api.js";
@@ -80,7 +82,7 @@ class LocalFiles implements Files {
   constructor(local: Local, foundation: Foundation) {
     this.#local = local;
     this.#foundation = foundation;
-    this.#queue = foundation.files;
+    this.#queue = getFileQueue(foundation);
     this.#calls = new CallOrder(foundation);
     this.cache = new FileCache(foundation);
     this.#fetcher = new Fetcher(foundation, this.cache);
@@ -111,7 +113,7 @@ class LocalFiles implements Files {
     this.#checkSave(key, blob);
     const subject = this.#queue.subject();
     const store = async (inTurn: InTurn): Promise<FileRef> => {
-      if (this.#local.status.online) this.#foundation.channel.prepare();
+      if (this.#local.status.online) getChannel(this.#foundation).prepare();
       const file = refOf({ key, size: blob.size, type: blob.type, hash: await hashOf(blob) });
       const user = await subject;
       // No content must reach the storage of a copy that is being removed.

@@ -16,6 +16,7 @@ import {
   FailureError,
   failureOf,
   type Foundation,
+  getChannel,
   type ReplyTo,
   type RequestOptions,
 } from "../foundation/index.js";
@@ -182,8 +183,8 @@ export class RemoteFile {
     request: R,
     more?: Partial<RequestOptions>,
   ): Promise<ReplyTo<R>> {
-    const { channel, files } = this.#foundation;
-    const session = this.#seen.merge(files.session);
+    const channel = getChannel(this.#foundation);
+    const session = this.#seen.merge(this.#foundation.session);
     const reply = await channel.request<R>({ ...request, session }, { ...this.#options, ...more });
     this.#seen = this.#seen.merge(reply.clock);
     return reply;

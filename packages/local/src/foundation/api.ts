@@ -1,6 +1,7 @@
 /**
  * What a local copy offers to its layers: records, text, files, spaces and presence. They use this
- * interface and the public `Local`, and know nothing of the storage, the outbox or the connections.
+ * interface, `parts.ts` and the public `Local`, and know nothing of the storage, the outbox or the
+ * connections.
  *
  * @see SPEC.md F-1 to F-4
  */
@@ -13,8 +14,6 @@ import type { Undone } from "../device/outbox/traces.js";
 import type { Outcome } from "../device/outbox/tracking.js";
 import type { Page } from "../query/reader.js";
 import type { UnloadNotes } from "../storage/unload-notes.js";
-import type { RequestChannel } from "./channel.js";
-import type { FileQueue } from "./files.js";
 
 export interface Foundation extends Transactional {
   /** Whether the copy syncs at all. */
@@ -23,10 +22,8 @@ export interface Foundation extends Transactional {
   readonly hasOlderServer: boolean;
   /** Fires when the copy closes. */
   readonly closed: AbortSignal;
-  readonly channel: RequestChannel;
   /** Covers the cut and the confirmed changes, for a request through the channel. */
   readonly session: VersionVector;
-  readonly files: FileQueue;
   /** Only for a copy in the browser's IndexedDB. `destroy` removes them. */
   readonly unloadNotes: UnloadNotes | undefined;
   /**
@@ -56,11 +53,6 @@ export interface Foundation extends Transactional {
    * @returns removes the listener
    */
   watch(prefix: string, listener: (keys: readonly string[]) => void): () => void;
-  /**
-   * Runs a job that no user has asked for, such as a snapshot. It must build only on confirmed
-   * versions. It is never stored, so it ends with the tab. The copy's `synced` waits for it.
-   */
-  housekeep(job: (housekeeping: Housekeeping) => Promise<void>): Promise<void>;
   /**
    * Discards pending changes that a later write has made redundant, without waiting for a server.
    * One that other changes build on stays. One in flight goes if the servers refuse it.

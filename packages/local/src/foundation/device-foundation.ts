@@ -3,9 +3,11 @@ import type { Dot, VersionVector } from "@vclock/clock";
 import type { Values } from "@vclock/sdk/internal";
 import type { LocalWriteOptions } from "../api.js";
 import { failureOf } from "../device/failure.js";
+import { learnOwner } from "../device/files/jobs.js";
+import { generationOf } from "../device/files/keeping.js";
 import { hasPendingBarrier } from "../device/housekeeping.js";
 import type { Range } from "../device/key-order.js";
-import { sessionOf, timeOf } from "../device/meta.js";
+import { type Owner, sessionOf, timeOf } from "../device/meta.js";
 import { fitsOneRequest } from "../device/outbox/check.js";
 import { withdraw } from "../device/outbox/discard.js";
 import { isHeld } from "../device/outbox/holds.js";
@@ -21,18 +23,10 @@ import { listLostRoles, type LostRole } from "../rules/spaces/review.js";
 import type { StepKind } from "../storage/database.js";
 import { UnloadNotes } from "../storage/unload-notes.js";
 import type { Engine } from "../sync/engine.js";
-import type {
-  Foundation,
-  Housekeeping,
-  ShownVersion,
-  Transaction,
-  UnconfirmedChange,
-  Write,
-} from "./api.js";
-import type { RequestChannel } from "./channel.js";
+import type { Foundation, ShownVersion, Transaction, UnconfirmedChange, Write } from "./api.js";
 import { changeOf } from "./encode.js";
-import { DeviceFileQueue } from "./file-queue.js";
-import { Housekeeper } from "./housekeeper.js";
+import type { DeviceFileQueue } from "./file-queue.js";
+import type { Housekeeper } from "./housekeeper.js";
 import { Outcomes } from "./outcomes.js";
 import { TransactionQueue, type Turn } from "./queue.js";
 import { Writer } from "./writer.js";
@@ -40,12 +34,16 @@ import { Writer } from "./writer.js";
 export class DeviceFoundation implements Foundation {
   readonly engine: Engine;
   readonly reader: Reader;
-  readonly files: DeviceFileQueue;
   readonly unloadNotes: UnloadNotes | undefined;
+  /** Differs for each copy that the storage has held. */
+  readonly generation: string;
+  /** Set by `parts.ts`, once a layer needs them. */
+  fileQueue: DeviceFileQueue | undefined;
+  housekeeper: Housekeeper | undefined;
   readonly #writer: Writer;
-  readonly #housekeeper: Housekeeper;
   readonly #queue = new TransactionQueue();
   readonly #closingJobs = new Set<() => Promise<void>>();
+  #owner: Owner;
 
   /** @param engine must be open */
   constructor(engine: Engine, values: Values) {
@@ -53,16 +51,22 @@ export class DeviceFoundation implements Foundation {
     this.reader = new Reader(engine, values);
     const outcomes = new Outcomes(engine);
     this.#writer = new Writer(engine, values, outcomes);
-    this.#housekeeper = new Housekeeper(engine);
-    this.files = new DeviceFileQueue(engine, (step, kind) => this.step(step, kind));
+    this.generation = generationOf(engine.state.meta);
     const { storage } = engine.options;
     this.unloadNotes = typeof storage === "string" ? new UnloadNotes(storage) : undefined;
+    this.#owner = engine.state.meta.owner;
     engine.onChange = (rows) => {
       outcomes.changed(rows);
       this.reader.changed(rows);
-      this.#housekeeper.changed();
-      this.files.changed();
+      this.housekeeper?.changed();
+      const before = this.#owner;
+      this.#owner = engine.state.meta.owner;
+      const hasNewOwner =
+        this.#owner.subject !== before.subject || this.#owner.user !== before.user;
+      if (hasNewOwner) this.#updateOwnerOfFiles();
+      this.fileQueue?.changed(hasNewOwner);
     };
+    this.#updateOwnerOfFiles();
   }
 
   get user(): string | undefined {
@@ -79,10 +83,6 @@ export class DeviceFoundation implements Foundation {
 
   get closed(): AbortSignal {
     return this.engine.closed;
-  }
-
-  get channel(): RequestChannel {
-    return this.engine.channel;
   }
 
   get session(): VersionVector {
@@ -145,10 +145,6 @@ export class DeviceFoundation implements Foundation {
 
   watch(prefix: string, listener: (keys: readonly string[]) => void): () => void {
     return this.reader.watch(prefix, (rows) => listener(rows.map(([key]) => key)));
-  }
-
-  housekeep(job: (housekeeping: Housekeeping) => Promise<void>): Promise<void> {
-    return this.#housekeeper.run(job);
   }
 
   async withdraw(ids: readonly number[]): Promise<boolean> {
@@ -243,13 +239,20 @@ export class DeviceFoundation implements Foundation {
 
   /** Includes housekeeping, or a program that closes after each sync would never finish any. */
   async synced(signal: AbortSignal | undefined): Promise<void> {
-    const { confirmedCount } = this.#housekeeper;
+    const countWrites = (): number => this.housekeeper?.confirmedCount ?? 0;
+    const countBefore = countWrites();
     await this.drained();
     await this.engine.synced(signal);
-    await this.#housekeeper.idle(signal);
-    const hasWritten = this.#housekeeper.confirmedCount > confirmedCount;
+    await this.housekeeper?.idle(signal);
+    const hasWritten = countWrites() > countBefore;
     // After an abort, this throws.
     if (hasWritten || signal?.aborted) await this.engine.synced(signal);
+  }
+
+  /** Any tab does this, because the user may sign in where the files are not open. */
+  #updateOwnerOfFiles(): void {
+    const { engine } = this;
+    if (engine.state.meta.files.length > 0) void engine.run(learnOwner, "sync").catch(failureOf);
   }
 
   #transactionOf(turn: Turn): Transaction {

@@ -1,25 +1,9 @@
 /** Offers the steps of `device/files` to the layer of files. */
-import type { VersionVector } from "@vclock/clock";
 import { isWithin } from "@vclock/protocol/internal";
-import { failureOf } from "../device/failure.js";
-import {
-  affectsCache,
-  contentName,
-  generationOf,
-  mayKeep,
-  NEW_FILE_MS,
-} from "../device/files/keeping.js";
-import {
-  add,
-  discard,
-  jobOf,
-  learnOwner,
-  type PendingJob,
-  pendingOf,
-  retry,
-} from "../device/files/jobs.js";
+import { affectsCache, contentName, mayKeep, NEW_FILE_MS } from "../device/files/keeping.js";
+import { add, discard, jobOf, type PendingJob, pendingOf, retry } from "../device/files/jobs.js";
 import { checksOf } from "../device/files/tasks.js";
-import { type Meta, sessionOf, wantedOf } from "../device/meta.js";
+import { type Meta, wantedOf } from "../device/meta.js";
 import { movedKey } from "../rules/guest.js";
 import { subjectOf } from "../device/owner.js";
 import { StateChanges } from "../device/state.js";
@@ -48,17 +32,12 @@ export class DeviceFileQueue implements FileQueue {
   #meta: Meta;
 
   /** @param step runs a step as a transaction */
-  constructor(engine: Engine, step: Engine["run"]) {
+  constructor(engine: Engine, generation: string, step: Engine["run"]) {
     this.#engine = engine;
     this.#step = step;
     this.#meta = engine.state.meta;
     this.hasServers = engine.options.servers > 0;
-    this.generation = generationOf(this.#meta);
-    this.#learnOwner();
-  }
-
-  get session(): VersionVector {
-    return sessionOf(this.#engine.state.meta);
+    this.generation = generation;
   }
 
   get isChecking(): boolean {
@@ -140,18 +119,11 @@ export class DeviceFileQueue implements FileQueue {
   }
 
   /** Must be called after each step of any tab. */
-  changed(): void {
+  changed(hasNewOwner: boolean): void {
     const before = this.#meta;
     const { meta } = this.#engine.state;
     this.#meta = meta;
-    const hasNewOwner =
-      meta.owner.subject !== before.owner.subject || meta.owner.user !== before.owner.user;
-    if (hasNewOwner) this.#learnOwner();
     for (const listener of this.#listeners)
       listener({ affectsCache: affectsCache(before, meta), hasNewOwner });
-  }
-
-  #learnOwner(): void {
-    if (this.#meta.files.length > 0) void this.#engine.run(learnOwner, "sync").catch(failureOf);
   }
 }

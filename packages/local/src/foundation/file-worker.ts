@@ -35,7 +35,7 @@ export class DeviceFileWorker implements FileWorker {
   }
 
   retry(): void {
-    this.#engine.channel.retry();
+    this.#engine.channel?.retry();
     this.#schedule.retry();
     this.advance();
   }

@@ -1,5 +1,4 @@
 /** The part of the foundation that only files use. @see SPEC.md D-16 */
-import type { VersionVector } from "@vclock/clock";
 import type { PendingJob } from "../device/files/jobs.js";
 import type { FileTask, TaskResult } from "../device/files/tasks.js";
 import type { FileJob } from "../device/meta.js";
@@ -15,8 +14,6 @@ type File = FileJob["file"];
  */
 export interface FileQueue {
   readonly hasServers: boolean;
-  /** What a server must have before it answers this device. */
-  readonly session: VersionVector;
   /** Differs for each copy that the storage has held. */
   readonly generation: string;
   /** A file whose time of use lies up to this far in the future is about to get its job. */

@@ -6,18 +6,21 @@ import { HousekeepingJob } from "../device/housekeeping.js";
 import type { Owner } from "../device/meta.js";
 import type { Engine } from "../sync/engine.js";
 import type { Housekeeping } from "./api.js";
+import type { RequestChannel } from "./channel.js";
 import { changeOf } from "./encode.js";
 
 export class Housekeeper {
   /** How many writes the servers have confirmed. */
   confirmedCount = 0;
   readonly #engine: Engine;
+  readonly #channel: RequestChannel;
   readonly #running = new Set<Promise<void>>();
   /** Wakes the jobs that wait for a change of the state. */
   readonly #wakes: (() => void)[] = [];
 
-  constructor(engine: Engine) {
+  constructor(engine: Engine, channel: RequestChannel) {
     this.#engine = engine;
+    this.#channel = channel;
     onAbort(engine.closed, () => this.changed());
   }
 
@@ -52,7 +55,7 @@ export class Housekeeper {
       next = job.next(engine.state, changes);
     }
     if (next.type !== "send") return false;
-    const reply = await engine.channel.request(next.request, { owner }).catch(failureOf);
+    const reply = await this.#channel.request(next.request, { owner }).catch(failureOf);
     if ("code" in reply) return false;
     job.confirmed(reply.clock);
     this.confirmedCount++;

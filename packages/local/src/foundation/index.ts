@@ -7,6 +7,7 @@ export type { UnloadNote } from "../storage/unload-notes.js";
 export { clientTransactions } from "./client.js";
 export type * from "./files.js";
 export { foundationOf, isLocal } from "./lookup.js";
+export { getChannel, getFileQueue, housekeep } from "./parts.js";
 
 // Helpers without state.
 export { checkProfile, type Profile, profileIn } from "./profile.js";

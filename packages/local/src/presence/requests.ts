@@ -1,6 +1,12 @@
 /** Sends the requests of the presence machine through the channel, and returns its next inputs. */
 import { isMemberName, MEMBERS, presencePrefix } from "@vclock/protocol/internal";
-import { encodeValue, type Failure, failureOf, type Foundation } from "../foundation/index.js";
+import {
+  encodeValue,
+  type Failure,
+  failureOf,
+  type Foundation,
+  getChannel,
+} from "../foundation/index.js";
 import type { Write } from "./announcer.js";
 import type { Read } from "./follower.js";
 import type { Input } from "./machine.js";
@@ -30,7 +36,7 @@ export class Requests {
   }
 
   async read({ since, session, isListing }: Read): Promise<Input> {
-    const { channel, user } = this.#foundation;
+    const { user } = this.#foundation;
     const signal = this.#begin("read");
     const request = {
       type: "changes",
@@ -43,7 +49,10 @@ export class Requests {
       device: isListing ? DEVICE : undefined,
     } as const;
     try {
-      const reply = await channel.request(request, { owner: { user }, signal });
+      const reply = await getChannel(this.#foundation).request(request, {
+        owner: { user },
+        signal,
+      });
       return { type: "read", reply };
     } catch (error) {
       const failure = await this.#explain(failureOf(error), signal);
@@ -78,7 +87,11 @@ export class Requests {
       returnVersions: false,
     } as const;
     try {
-      await foundation.channel.request(request, { owner: { user }, signal, isUrgent: isLeaving });
+      await getChannel(foundation).request(request, {
+        owner: { user },
+        signal,
+        isUrgent: isLeaving,
+      });
       return { type: "written" };
     } catch (error) {
       const failure = await this.#explain(failureOf(error), signal);
@@ -94,13 +107,15 @@ export class Requests {
 
   /** A server that denies presence to a user who may read the space is of an earlier release. */
   async #explain(failure: Failure, signal: AbortSignal): Promise<Failure> {
-    const { channel, user, session } = this.#foundation;
+    const { user, session } = this.#foundation;
     if (failure.detail !== "no-permission" || !isMemberName(user ?? "")) return failure;
     const key = this.#space + MEMBERS + user;
     const request = { type: "read", key, consistency: "one", session } as const;
-    return channel.request(request, { owner: { user }, signal }).then(
-      () => OUTDATED,
-      () => failure,
-    );
+    return getChannel(this.#foundation)
+      .request(request, { owner: { user }, signal })
+      .then(
+        () => OUTDATED,
+        () => failure,
+      );
   }
 }

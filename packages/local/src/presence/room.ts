@@ -17,6 +17,7 @@ import {
   type Failure,
   type Foundation,
   foundationOf,
+  getChannel,
   idFrom,
 } from "../foundation/index.js";
 import type { SharedState } from "./announcement.js";
@@ -86,7 +87,9 @@ export class Room {
       forget,
       this.#followStatus(),
       foundation.watch(space + MEMBERS, () => this.#input({ type: "tick" })),
-      foundation.channel.onDial(() => queueMicrotask(() => this.#input({ type: "reconnected" }))),
+      getChannel(foundation).onDial(() =>
+        queueMicrotask(() => this.#input({ type: "reconnected" })),
+      ),
       foundation.beforeClose(() => this.#closeGuests()),
       listen(foundation.closed, "abort", () => void this.#closeGuests()),
       listen(globalThis, "beforeunload", () => this.#expectUnload()),
@@ -161,7 +164,7 @@ export class Room {
       const isBack = isInSync() && !wasInSync;
       wasInSync = isInSync();
       if (!isBack) return;
-      this.#foundation.channel.retry();
+      getChannel(this.#foundation).retry();
       this.#input({ type: "retry" });
     });
   }

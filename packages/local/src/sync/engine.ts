@@ -22,7 +22,7 @@ import type { StateChanges, Failure, Row, State } from "../device/state.js";
 import { Database, randomId, type StepKind } from "../storage/database.js";
 import { indexedDbStorage, resultOf } from "../storage/indexed-db.js";
 import { type DeviceStorage, type OwnStorage, storageError } from "../storage/storage.js";
-import { Channel } from "./channel.js";
+import type { Channel } from "./channel.js";
 import { Monitor, OFFLINE } from "./monitor.js";
 import { copyFiles } from "./move-files.js";
 import { type Platform, Runner } from "./runner.js";
@@ -50,7 +50,8 @@ interface Waiter {
 
 export class Engine {
   readonly database: Database;
-  readonly channel: Channel;
+  /** Set once a layer needs it, so that other apps do not carry its code. */
+  channel: Channel | undefined;
   readonly monitor: Monitor = new Monitor();
   /** Called after each stored change, with its rows in order. */
   onChange: (rows: readonly Pair<Row>[]) => void = () => {};
@@ -80,7 +81,6 @@ export class Engine {
     this.options = options;
     this.platform = platform;
     this.own = options.prefixes;
-    this.channel = new Channel({ ...options, openedAt: undefined }, platform, this);
     const opened =
       typeof storage === "string" ? indexedDbStorage(storage, () => void this.#refresh()) : storage;
     this.database = new Database(opened, {
@@ -157,7 +157,7 @@ export class Engine {
 
   retry(): void {
     this.#runner?.input({ type: "retry" });
-    this.channel.retry();
+    this.channel?.retry();
   }
 
   /** Changes that wait at the quota may fit now, so they need not wait out the backoff. */
@@ -194,7 +194,7 @@ export class Engine {
     this.#reconcile();
     // The other tabs must learn of the last changes.
     const store = (): Promise<void> => this.database.close().finally(() => this.#tabs?.close());
-    await (this.#closing ??= Promise.all([store(), this.#stopping, this.channel.close()]));
+    await (this.#closing ??= Promise.all([store(), this.#stopping, this.channel?.close()]));
   }
 
   /** Removes the content of all files, even if this tab has not opened them. */
@@ -227,7 +227,7 @@ export class Engine {
       "offline",
       () => {
         this.#runner?.input({ type: "closed", failure: NO_NETWORK });
-        this.channel.interrupt(NO_NETWORK);
+        this.channel?.interrupt(NO_NETWORK);
       },
       { signal },
     );
@@ -257,7 +257,7 @@ export class Engine {
     this.#tabs = undefined;
     this.lead(false);
     this.#report({ ...OFFLINE, error });
-    void this.channel.close(this.database.outdated);
+    void this.channel?.close(this.database.outdated);
     for (const { end } of this.#waiters.values()) end(error);
     this.monitor.emitLasting({ type: "outdated", error });
   }

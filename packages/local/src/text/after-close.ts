@@ -5,7 +5,7 @@
  * @see SPEC.md T-2
  */
 import type * as Y from "yjs";
-import { failureOf, type Foundation } from "../foundation/index.js";
+import { failureOf, type Foundation, housekeep } from "../foundation/index.js";
 import { Compactor } from "./compactor.js";
 import { isConfirmed, nameOf, Updates } from "./updates.js";
 
@@ -30,7 +30,7 @@ export function compactAfterClose(
     await new Compactor(foundation, prefix, { gc, gcFilter }, updates).catchUp();
   };
   // As housekeeping, so that `synced` waits for it.
-  const start = (): void => void foundation.housekeep(attempt).catch(failureOf);
+  const start = (): void => void housekeep(foundation, attempt).catch(failureOf);
   const stop = foundation.watch(prefix, (keys) => {
     // The app may be deleting the document, which a snapshot would bring back.
     if (keys.some((key) => foundation.peek(key).length === 0)) cancelAfterClose(foundation, prefix);

@@ -9,7 +9,7 @@
  */
 import { type Entry, remove } from "@vclock/sdk";
 import * as Y from "yjs";
-import type { Foundation, Housekeeping, Write } from "../foundation/index.js";
+import { type Foundation, housekeep, type Housekeeping, type Write } from "../foundation/index.js";
 import { merge } from "./apply.js";
 import {
   applyAll,
@@ -99,7 +99,7 @@ export class Compactor {
   /** Deletes the parts of updates that will never be complete, because a part was discarded. */
   async sweep(): Promise<void> {
     const parts = this.#updates.partsWithout(this.#foundation.discardedKeys());
-    await this.#foundation.housekeep((job) => deleteAll(job, deletesOf(parts)));
+    await housekeep(this.#foundation, (job) => deleteAll(job, deletesOf(parts)));
   }
 
   /** Compacts if that makes room in the user's quota. */
@@ -138,7 +138,7 @@ export class Compactor {
     confirmed.sort((a, b) => b.bytes - a.bytes);
     this.#isBusy = true;
     try {
-      await this.#foundation.housekeep(async (housekeeping) => {
+      await housekeep(this.#foundation, async (housekeeping) => {
         const job: Housekeeping = { write: (writes) => this.#write(housekeeping, writes) };
         if (snapshot.length <= bytesMax && (await this.#replace(job, confirmed, snapshot))) return;
         await this.#condenseOwn(job, confirmed, scratch);

@@ -2,6 +2,7 @@
 import { CausalContext } from "@vclock/clock";
 import { isDeletedHead, latestFirst } from "@vclock/protocol/internal";
 import { type ReadResult, remove } from "@vclock/sdk";
+import { Housekeeper } from "../../../src/foundation/housekeeper.js";
 import { RowsOfRecords } from "../../../src/rules/records/removed.js";
 import { edit } from "../../../src/device/outbox/edit.js";
 import { isRescue, NO_EFFECT } from "../../../src/rules/records/write-back.js";
@@ -165,8 +166,8 @@ const savesWholeDraft = patch(
 );
 
 const deletesWithoutSnapshot = patch(
-  DeviceFoundation,
-  "housekeep",
+  Housekeeper,
+  "run",
   (housekeep) =>
     function (job: (housekeeping: Housekeeping) => Promise<void>) {
       return housekeep.call(this, (real: Housekeeping) =>
