@@ -1,5 +1,6 @@
 /** Collects the lines of a file whose keys should change together. */
-import { GROUP_KEYS_MAX, groupOf } from "../keys/put-versions.js";
+import { GROUP_KEYS_MAX } from "@vclock/protocol/internal";
+import { groupOf } from "../keys/put-versions.js";
 import { fileValueOf } from "../values/json-value.js";
 import type { FileRecord } from "./formats/record.js";
 
@@ -24,8 +25,11 @@ export async function* groupsOf<R extends FileRecord>(
     const own = groupOf(record.key);
     const isFull = open.size === GROUP_KEYS_MAX || characters > CHARACTERS_MAX;
     if (open.size > 0 && (own !== name || isFull || open.has(record.key))) {
-      yield { name, records: [...open.values()] };
-      open = new Map();
+      // A file has the head first, but the head of a large record must be written last (C-4).
+      const head = own === name && record.key !== name ? open.get(name) : undefined;
+      const others = [...open.values()].filter((each) => each !== head);
+      if (others.length > 0) yield { name, records: others };
+      open = new Map(head && [[name, head]]);
       characters = 0;
     }
     if (own === undefined) {

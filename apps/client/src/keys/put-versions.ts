@@ -11,8 +11,8 @@ import {
   hasPath,
   headOfKey,
   isMembership,
-  mayBeHead,
   spaceKeyOf,
+  splitRecord,
 } from "@vclock/protocol/internal";
 import { type Access, type KeyUpdate, remove, type VclockError } from "@vclock/sdk";
 import { updateStamped } from "@vclock/sdk/internal";
@@ -26,8 +26,6 @@ import { type KeyVersions, roundsOf, type Step } from "./put-steps.js";
 
 /** Records are put together into requests of about this many keys. */
 const BATCH_KEYS = 250;
-/** A record with more keys needs several requests. */
-export const GROUP_KEYS_MAX = 900;
 const AT_ONCE = 64;
 /** Without named times, this pause gives each round a later time than the one before. */
 const ROUND_MS = 2;
@@ -133,7 +131,9 @@ class Put<V extends GivenVersion> {
   }
 
   #sendAll(batches: readonly (readonly Step<V>[])[]): Promise<void> {
-    return finishAll(batches, AT_ONCE, (batch) => this.#send(batch));
+    return finishAll(batches, AT_ONCE, async (batch) => {
+      for (const request of splitRecord(batch)) await this.#send(request);
+    });
   }
 
   /** Sends steps together, or in smaller groups if the servers refuse that. */
@@ -146,10 +146,10 @@ class Put<V extends GivenVersion> {
     }
     const records = byRecord(steps);
     if (records.length > 1) return this.#sendAll(records);
-    // A device takes a field without its head for an edit that has survived a delete (C-6).
-    const turnOf = ({ key, version }: Step<V>): number => (mayBeHead(key) ? (version ? 0 : 2) : 1);
-    for (const turn of [0, 1, 2])
-      await this.#sendAll(steps.filter((step) => turnOf(step) === turn).map((step) => [step]));
+    // Only the last request, which has the head, must wait for the others.
+    const single = splitRecord(steps, { keysMax: 1 });
+    await this.#sendAll(single.slice(0, -1));
+    await this.#sendAll(single.slice(-1));
   }
 
   async #sendAlone(step: Step<V>): Promise<void> {
@@ -226,10 +226,7 @@ function batchesOf<S extends Step>(steps: readonly S[]): S[][] {
   for (const record of byRecord(steps)) {
     const last = batches.at(-1);
     if (last !== undefined && last.length + record.length <= BATCH_KEYS) last.push(...record);
-    else {
-      for (let at = 0; at < record.length; at += GROUP_KEYS_MAX)
-        batches.push(record.slice(at, at + GROUP_KEYS_MAX));
-    }
+    else batches.push(record);
   }
   return batches;
 }

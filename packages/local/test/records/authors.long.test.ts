@@ -8,6 +8,7 @@ import { openFiles } from "../../src/files.js";
 import type { Local, LocalEvent } from "../../src/index.js";
 import { collection, transact } from "../../src/records.js";
 import { BACKEND, startIssuer } from "../support/issuer.js";
+import { racing } from "../support/records.js";
 import { clientOf, SETUPS, startCluster } from "../support/servers.js";
 import { all, eventually, open } from "../support/world.js";
 
@@ -138,6 +139,26 @@ it.each(["the admin", "the author"])(
       expect(await comments.get(id)).toMatchObject({ text: "second", isPinned: true });
       expect(await troubles()).toEqual([]);
     }
+  },
+);
+
+it.each(["device", "client"])(
+  "an admin's %s leaves no fragment of a comment that a backend has edited meanwhile",
+  async (by) => {
+    const { device, backend, client } = await startTeam();
+    const [ann, bob] = [await device("ann"), await device("bob")];
+    const { id } = await bob.comments.insert({ text: "first" });
+    await bob.sync().then(ann.sync).then(ann.goOffline);
+    const edit = () => commentsOf(backend as never).update(id, { isPinned: true });
+    if (by === "client") {
+      await commentsOf(racing(await client("ann"), edit)).delete(id, { forever: true });
+    } else {
+      await ann.comments.delete(id, { forever: true });
+      await edit();
+    }
+    for (const each of [ann, ann, ann, bob]) await each.sync();
+    expect(await all(backend.keys(PREFIX))).toEqual([]);
+    expect([...(await ann.troubles()), ...(await bob.troubles())]).toEqual([]);
   },
 );
 

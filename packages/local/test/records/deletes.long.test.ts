@@ -10,7 +10,7 @@ import {
   startBoard,
   startBoardOnDisk,
 } from "../support/cards.js";
-import { conflictsOf } from "../support/records.js";
+import { conflictsOf, racing } from "../support/records.js";
 import { clientOf } from "../support/servers.js";
 import { all, eventually, open, writeAccessFile } from "../support/world.js";
 
@@ -34,7 +34,12 @@ describe.each(LAYOUTS)("with %o", (layout) => {
       expect(conflictsOf(card)).toEqual({ $deleted: [true] });
       expect(bob.cards.versionOf(card, "title")?.user).toBe("bob");
       const cards = await backend();
-      await eventually(async () => expect(await cards.get("1")).toEqual(RYE));
+      // Only an editor whose save was still pending knows that it has replaced the old title.
+      const conflicts = last === "ann" && !layout.oneKey ? { title: ["bread", "rye"] } : {};
+      await eventually(async () => {
+        const kept = await cards.get("1");
+        expect([kept, conflictsOf(kept)]).toEqual([expect.objectContaining(RYE), conflicts]);
+      });
     },
   );
 
@@ -223,18 +228,6 @@ describe.each(LAYOUTS)("with %o", (layout) => {
   });
 });
 
-/** Runs `between` after the collection has read the record, and before it writes. */
-function racing(client: object, between: () => Promise<unknown>) {
-  const page = Reflect.get(client, "page").bind(client);
-  let isFirst = true;
-  Reflect.set(client, "page", async (...args: unknown[]) => {
-    const result = await page(...args);
-    if (isFirst) await ((isFirst = false), between());
-    return result;
-  });
-  return cardsOf(client);
-}
-
 test.each([false, true])(
   "a backend rescues a record after its own edit or delete (forever: %s)",
   async (forever) => {
@@ -245,7 +238,9 @@ test.each([false, true])(
       const edit = (cards: typeof other) => cards.update("1", { title: "rye" });
       const remove = (cards: typeof other) => cards.delete("1", { forever });
       const client = await clientOf(cluster.ports, "bob");
-      await (isEditor ? edit : remove)(racing(client, () => (isEditor ? remove : edit)(other)));
+      await (isEditor ? edit : remove)(
+        cardsOf(racing(client, () => (isEditor ? remove : edit)(other))),
+      );
       expect(await other.get("1")).toMatchObject(RYE);
       expect((await client.read("a/cards/{1}")).versions).toContainEqual(
         expect.objectContaining({ value: true }),

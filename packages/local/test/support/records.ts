@@ -44,3 +44,18 @@ export function conflictsOf(record: { $conflicts?: object } | undefined): object
 }
 
 const byText = (a: unknown, b: unknown): number => String(a).localeCompare(String(b));
+
+/** Makes a client run `between` after a collection has read a record, and before it writes. */
+export function racing<Client extends object>(
+  client: Client,
+  between: () => Promise<unknown>,
+): Client {
+  const page = Reflect.get(client, "page") as (...args: unknown[]) => Promise<unknown>;
+  Reflect.set(client, "page", async (...args: unknown[]) => {
+    Reflect.set(client, "page", page);
+    const result = await page.apply(client, args);
+    await between();
+    return result;
+  });
+  return client;
+}

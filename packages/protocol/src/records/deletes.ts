@@ -25,7 +25,7 @@ const FORMAT = 2;
  * Servers date a write by its age, so its time is only as exact as the writer's clock and link
  * (D-13). A value that is written back is dated this much earlier, so that it hides no later edit.
  */
-const MARGIN_MS = 5_000;
+export const MARGIN_MS = 5_000;
 
 /** One version in `$values`. */
 interface KeptEntry {
@@ -45,8 +45,8 @@ export interface DatedValue<V = unknown> {
   readonly atMs: number;
 }
 
-interface KeptValue extends DatedValue {
-  /** Whether other users saw it as the value of its field, so that their edits have replaced it. */
+export interface KeptValue extends DatedValue {
+  /** Whether it was the value that all users saw in its field: not in conflict, and not pending. */
   readonly wasShown: boolean;
 }
 
@@ -70,7 +70,7 @@ export function deletedHead(record: AssembledRecord): Fields {
       ...(isPending && { isPending }),
     };
   };
-  const kept = record.heads.length > 0 ? [] : keptValues(record, false);
+  const kept = record.heads.length > 0 ? [] : keptValues(record);
   const values = [...distinct([...liveValues(record), ...kept], isSameData).values()].flat();
   const $values = values.filter(({ key, value }) => key !== head || value !== true).map(entryOf);
   return { $deleted: content, $format: FORMAT, $values };
@@ -86,28 +86,17 @@ export function liveValues({ key: head, heads, reads, versions }: AssembledRecor
   return [...heads.map((each) => dated(head, each)), ...ofFields];
 }
 
-/**
- * The values that the deletes of a record have kept, with a head.
- *
- * @param isAll `false` leaves out a value that a surviving edit has probably replaced. Otherwise
- *   each edit that survives a delete would conflict with the old value of its own field
- * @param from the record whose deletes count, if this one has lost them
- */
-export function keptValues(
-  record: AssembledRecord,
-  isAll: boolean,
-  from: AssembledRecord = record,
-): DatedValue[] {
-  const survivors = byKey(liveValues(record));
-  const isReplaced = ({ key, atMs, wasShown }: KeptValue): boolean =>
-    wasShown && (survivors.get(key) ?? []).some((each) => each.atMs >= atMs);
-  const kept = from.deletes.flatMap((each) => keptIn(from.key, each, record.isOneKey));
-  return isAll ? kept : kept.filter((each) => !isReplaced(each));
+/** All values that the deletes of a record have kept, with a head. */
+export function keptValues({ key, deletes, isOneKey }: AssembledRecord): KeptValue[] {
+  return deletes.flatMap((each) => keptIn(key, each, isOneKey));
 }
 
 /**
  * Dates values for writing them back, and drops repeated ones. A request has each key only once, so
- * they come in rounds: the first has the latest value of each key.
+ * the siblings of a key come in rounds.
+ *
+ * The oldest sibling goes first. Servers date a write back by 90 days at most (R-18), so among
+ * older values, the one that arrives last is shown.
  */
 export function inRounds<V>(
   values: readonly DatedValue<V>[],
@@ -117,9 +106,9 @@ export function inRounds<V>(
   const latestFirst = [...values].sort((a, b) => b.atMs - a.atMs);
   for (const siblings of distinct(latestFirst, isEqual).values()) {
     let laterMs = Infinity;
-    for (const [round, each] of siblings.entries()) {
-      laterMs = Math.max(0, Math.min(each.atMs, laterMs) - MARGIN_MS);
-      (rounds[round] ??= []).push({ key: each.key, value: each.value, atMs: laterMs });
+    for (const [at, { key, value, atMs }] of siblings.entries()) {
+      laterMs = Math.max(0, Math.min(atMs, laterMs) - MARGIN_MS);
+      (rounds[siblings.length - 1 - at] ??= []).push({ key, value, atMs: laterMs });
     }
   }
   return rounds;
@@ -163,12 +152,8 @@ function shownIn(content: Fields, field: string | undefined): unknown {
   return Object.hasOwn(content, field) ? content[field] : undefined;
 }
 
-function dated(key: string, version: RecordVersion): DatedValue {
+export function dated(key: string, version: RecordVersion): DatedValue {
   return { key, value: valueOfVersion(version), atMs: version.writtenAt?.getTime() ?? 0 };
-}
-
-function byKey(values: readonly DatedValue[]): Map<string, DatedValue[]> {
-  return distinct(values, () => false);
 }
 
 /** Groups values by their keys, and keeps the first of equal ones. */

@@ -90,11 +90,12 @@ async function run(changes: readonly Change[], store: Store): Promise<void> {
     for (const { plan } of prepared) plan.done?.();
     // A device notices a concurrent delete or edit when it pulls. A client has to look.
     if (first.table.local !== undefined) return;
-    const written = changes.flatMap(({ table }, at) => {
+    const rescues = changes.flatMap(({ table }, at) => {
       const { now, plan } = prepared[at] as (typeof prepared)[number];
-      return plan.writes.length > 0 && now.state !== "absent" ? [{ table, now }] : [];
+      const mayMeetOthers = plan.writes.length > 0 && now.state !== "absent";
+      return mayMeetOthers ? rescueAfterWrite(transaction, table, now, plan.writes) : [];
     });
-    await Promise.all(written.map(({ table, now }) => rescueAfterWrite(transaction, table, now)));
+    await Promise.all(rescues);
   };
   return first.table.store.transact(body, heads);
 }

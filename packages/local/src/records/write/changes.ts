@@ -6,6 +6,7 @@ import {
   patched,
   planDelete,
   planInsert,
+  planKeep,
   planUndo,
   type Seen,
 } from "@vclock/protocol/internal";
@@ -119,22 +120,28 @@ export function purge(table: Table, id: string): Change {
   return { table, id, onlyRemoves: true, plan };
 }
 
+/** Only a record that shows the conflict `$deleted` means "keep it as I see it". */
 export function restore(table: Table, { id, record }: EditTarget): Change {
-  // With an id, as with a record in conflict, the user keeps what is shown.
-  const isUndo = record !== undefined && record.$conflicts?.$deleted === undefined;
+  const keeps = record?.$conflicts?.$deleted !== undefined;
+  // A delete by c9607f31 does not say which layout the record had.
+  const withLayout = (stored: Stored): Stored => ({
+    ...stored,
+    isOneKey: stored.isOneKey ?? table.oneKey,
+  });
   const plan: Change["plan"] = async (stored, _, transaction) => {
     const isPending = stored.deletes.some((each) => "pending" in each);
     const isOneGroup = stored.versions.size < GROUP_KEYS_MAX;
     const isCancelled = isPending && isOneGroup && (await transaction.cancelDelete(stored.key));
     const now = isCancelled ? await readRecord(transaction, table.prefix, id) : stored;
     if (now.state === "absent" || now.state === "broken") {
+      if (!isCancelled) throw noRecord(now);
       // Another delete has removed the record for good meanwhile. This one had kept its values.
-      if (isCancelled)
-        return { writes: planUndo({ ...stored, reads: now.reads }, true, table.oneKey) };
-      throw noRecord(now);
+      return { writes: planUndo(withLayout({ ...stored, reads: now.reads })) };
     }
-    const writes = planUndo(now, isUndo && !isCancelled, table.oneKey);
-    return { writes, done: () => noteSave(table, id) };
+    const done = (): void => noteSave(table, id);
+    if (keeps) return { writes: planKeep(withLayout(now)), done };
+    const isAsBefore = isCancelled && now.state === "live";
+    return { writes: isAsBefore ? [] : planUndo(withLayout(now)), done };
   };
   return { table, id, plan };
 }

@@ -1,10 +1,17 @@
 /**
- * The rescues that a device's pull does not cover: by a client, and by a reader of a record whose
- * editor and deleter have done nothing.
+ * The rescues that a device's pull does not cover: by a client after its own write, and by any
+ * reader of a record whose editor has done nothing.
  *
  * @see SPEC.md C-6
  */
-import { planRescue, type RecordVersion } from "@vclock/protocol/internal";
+import {
+  dated,
+  planFragmentDelete,
+  planRescue,
+  type RecordVersion,
+  type Requests,
+  valuesOfRecord,
+} from "@vclock/protocol/internal";
 import { onAbort } from "@vclock/sdk/internal";
 import { failureOf, type Transaction } from "../../foundation/index.js";
 import { isForeign } from "../model/authors.js";
@@ -12,58 +19,94 @@ import { readRecord, type Stored } from "../model/stored.js";
 import { type Table, warn } from "../model/table.js";
 import { toSequence } from "./requests.js";
 
-/** Readers leave the editor and the deleter this much time, or they would all write at once. */
+/**
+ * Readers leave the editor this much time, because only the editor knows which values the edit has
+ * replaced. It counts from the reader's first sight: an edit that was made offline is old on
+ * arrival.
+ */
 const GRACE_MS = 60_000;
+/** For so many deletes, a copy or a client remembers that it has seen them. */
+const SIGHTINGS_MAX = 1_000;
 
-/** The deletes after which each copy or client has tried a rescue as a reader. */
-const tried = new WeakMap<object, Set<string>>();
+/** When each copy or client first read a record that needs a rescue, or that it has tried one. */
+const sightings = new WeakMap<object, Map<string, number | "tried">>();
 
-/** The user's change is stored by now, so a failure here does not fail their call. */
+/**
+ * A client has no pull that would show it a concurrent delete or edit, so it reads the record
+ * again. It rescues at once even after a delete, because it may never read that record again.
+ *
+ * The user's change is stored by now, so a failure here does not fail their call.
+ */
 export async function rescueAfterWrite(
   transaction: Transaction,
   table: Table,
   earlier: Stored,
+  written: Requests,
 ): Promise<void> {
-  if (isForeign(table, earlier.id)) return;
   try {
-    await rescue(transaction, table, earlier);
+    const now = await readRecord(transaction, table.prefix, earlier.id);
+    await store(transaction, planAfterWrite(table, now, earlier, written));
   } catch (error) {
     const { message } = failureOf(error);
     warn(table, `a change was stored, but not checked for a concurrent delete or edit: ${message}`);
   }
 }
 
-/** Does not wait, and ignores a refusal: a reader need not be allowed to write. */
-export function rescueAfterRead(table: Table, stored: Stored): void {
-  const { store, foundation } = table;
-  if (stored.state !== "edited" || isForeign(table, stored.id)) return;
-  const deletes = tried.get(store) ?? new Set();
-  // A restore can bring a delete back, and take its rescue away.
-  const name = [stored.key, stored.deletes[0]?.writtenAt?.getTime(), foundation?.resets].join(" ");
-  if (deletes.has(name)) return;
-  const versions = [...stored.reads.values()].flatMap((read) => read.versions);
-  const timeOf = (each: RecordVersion): number => each.writtenAt?.getTime() ?? 0;
-  const ageMs = Date.now() - Math.max(...versions.map(timeOf));
-  const leftMs = Math.min(...versions.map(({ ttlMs = Infinity }) => ttlMs));
-  const waitMs = Math.max(0, Math.min(GRACE_MS - ageMs, GRACE_MS, leftMs / 2));
-  if (foundation === undefined && waitMs > 0) return;
-  tried.set(store, deletes.add(name));
-  if (foundation === undefined) {
-    void store.transact((it) => rescue(it, table, stored), [stored.key]).catch(failureOf);
-    return;
-  }
-  const cancel = foundation.after(waitMs, () => {
-    forget();
-    void foundation.rescue(stored.key).catch(failureOf);
-  });
-  const forget = onAbort(foundation.closed, cancel);
+function planAfterWrite(table: Table, now: Stored, earlier: Stored, written: Requests): Requests {
+  if (isForeign(table, now.id)) return planFragmentDelete(now);
+  const writes = written.flat();
+  const isDelete = writes.some(
+    ({ key, value, ttlMs }) => key === now.key && (value === undefined || ttlMs !== undefined),
+  );
+  const isReplaced = (key: string, { dot }: RecordVersion): boolean =>
+    !isDelete && writes.some((each) => each.key === key && each.context.covers(dot));
+  const replaced = [...earlier.reads.values()].flatMap(({ key, versions }) =>
+    versions.filter((each) => isReplaced(key, each)).map((each) => dated(key, each)),
+  );
+  return planRescue(now, { values: valuesOfRecord(earlier), replaced });
 }
 
-async function rescue(transaction: Transaction, table: Table, earlier: Stored): Promise<void> {
-  const writes = planRescue(
-    await readRecord(transaction, table.prefix, earlier.id),
-    earlier,
-    Date.now(),
-  );
-  if (writes.length > 0) await transaction.writeAll([toSequence(writes)]);
+/** Does not wait, and ignores a refusal: a reader need not be allowed to write. */
+export function rescueAfterRead(table: Table, stored: Stored): void {
+  const { store: source, foundation } = table;
+  if (stored.state !== "edited" || isForeign(table, stored.id)) return;
+  const seen = sightings.get(source) ?? new Map<string, number | "tried">();
+  sightings.set(source, seen);
+  // A restore can bring a delete back, and take its rescue away.
+  const name = [stored.key, stored.deletes[0]?.writtenAt?.getTime(), foundation?.resets].join(" ");
+  const seenAtMs = seen.get(name) ?? Date.now();
+  if (seenAtMs === "tried") return;
+  const waitMs = Math.max(0, Math.min(seenAtMs + GRACE_MS - Date.now(), untilHalfTime(stored)));
+  // A client has no timers, so it waits for a later read.
+  seen.set(name, foundation === undefined && waitMs > 0 ? seenAtMs : "tried");
+  if (seen.size > SIGHTINGS_MAX) seen.delete(seen.keys().next().value as string);
+  if (foundation !== undefined) {
+    const cancel = foundation.after(waitMs, () => {
+      forget();
+      void foundation.rescue(stored.key).catch(failureOf);
+    });
+    const forget = onAbort(foundation.closed, cancel);
+  } else if (waitMs === 0) {
+    const rescue = async (transaction: Transaction): Promise<void> => {
+      const now = await readRecord(transaction, table.prefix, stored.id);
+      await store(transaction, planRescue(now, { values: valuesOfRecord(stored), replaced: [] }));
+    };
+    void source.transact(rescue, [stored.key]).catch(failureOf);
+  }
+}
+
+/**
+ * How long until the record has spent half of its time in the trash. After that nobody waits, so
+ * that even a script that reads only once rescues it.
+ */
+function untilHalfTime({ key, reads }: Stored): number {
+  const times = (reads.get(key)?.versions ?? []).map(({ writtenAt, ttlMs = Infinity }) => {
+    const ageMs = Date.now() - (writtenAt?.getTime() ?? Date.now());
+    return (ttlMs - ageMs) / 2;
+  });
+  return Math.min(...times);
+}
+
+async function store(transaction: Transaction, requests: Requests): Promise<void> {
+  if (requests.length > 0) await transaction.writeAll([toSequence(requests)]);
 }

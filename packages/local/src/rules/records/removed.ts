@@ -1,34 +1,34 @@
-/** Finds the values that a pull has removed from a record. @see SPEC.md C-6 */
+/**
+ * Turns the rows of a record into what the model needs for a rescue: the record after a pull, and
+ * what the device knows of the time before it.
+ *
+ * @see SPEC.md C-6
+ */
 import {
   type AssembledRecord,
   assembleRecordAt,
+  type Before,
+  dated,
   type DatedValue,
-  keptValues,
-  liveValues,
+  MARGIN_MS,
   type RecordVersion,
+  valuesOfRecord,
 } from "@vclock/protocol/internal";
 import { decodeVersion } from "@vclock/sdk";
 import { localDot, type Meta } from "../../device/meta.js";
 import { headFinder } from "./collections.js";
 import type { Change, StateChanges, Row, StoredVersion } from "../../device/state.js";
-import { versionsOf } from "../../device/view.js";
+import { isSameValue, versionsOf } from "../../device/view.js";
 
-/** One record, just after a pull. */
-export interface PulledRecord {
+interface Keys {
   readonly head: string;
   readonly keys: readonly string[];
-  /** The rows that the pull has changed, as they were before it. */
-  readonly before: ReadonlyMap<string, Row>;
 }
 
-/** The values of a record that has no head. */
-export interface Remains {
-  /** Those that reads show. */
-  readonly surviving: readonly DatedValue[];
-  /** Those that the record had, as far as the device knows. */
-  readonly removed: readonly DatedValue[];
-  /** The removed ones that no surviving edit has replaced. */
-  readonly missing: readonly DatedValue[];
+/** One record, just after a pull. */
+export interface PulledRecord extends Keys {
+  /** The rows that the pull has changed, as they were before it. */
+  readonly before: ReadonlyMap<string, Row>;
 }
 
 /** Collects rows, by the heads of their records. It ignores keys outside collections. */
@@ -65,42 +65,56 @@ export class RowsOfRecords {
   }
 }
 
-/** The removed values come from the record's deletes, or else from what the device had before. */
-export function remainsOf(delta: StateChanges, pulled: PulledRecord, nowMs: number): Remains {
-  const { head, before } = pulled;
-  // This includes a delete that the device hides as expired.
-  const now = assemble(pulled, (key) =>
+/** The record with the pending changes on top, and with a delete that reads hide as expired. */
+export function recordNow(
+  delta: StateChanges,
+  { head, keys }: Keys,
+  nowMs: number,
+): AssembledRecord {
+  return assemble({ head, keys }, (key) =>
     key === head ? delta.row(key).versions : versionsOf(delta.meta, delta.row(key), nowMs),
   );
+}
+
+export function recordBefore(delta: StateChanges, pulled: PulledRecord): Before {
+  const rowOf = (key: string): Row => pulled.before.get(key) ?? delta.row(key);
   const earlier = assemble(pulled, (key) => {
-    const { versions, lost } = before.get(key) ?? delta.row(key);
+    const { versions, lost } = rowOf(key);
     return versions.length > 0
       ? versions
       : lost.flatMap((each) => (each.isSpare ? each.version : []));
   });
-  const surviving = liveValues(now);
-  const from = [now, earlier].find(({ state }) => state === "edited" || state === "deleted");
-  if (from !== undefined)
-    return {
-      surviving,
-      removed: keptValues(now, true, from),
-      missing: keptValues(now, false, from),
-    };
-  // The delete has kept nothing. This device knows which values its own changes have replaced.
-  const removed = liveValues(earlier).filter(({ key }) => !isBeingRemoved(delta, head, key));
-  const missing = removed.filter(({ key }) => key === head || !now.reads.has(key));
-  return { surviving, removed, missing };
+  // The removals of a delete are no save. That of a record without a head has only removals.
+  const { versions, changes } = rowOf(pulled.head);
+  const mayBeDelete = versions.length === 0 || changes.some(isDeleteOfHead);
+  const fields = mayBeDelete ? [] : pulled.keys.filter((key) => key !== pulled.head);
+  return {
+    values: valuesOfRecord(earlier),
+    replaced: fields.flatMap((key) => replacedIn(delta.meta, key, rowOf(key))),
+  };
 }
 
-/** Whether the user has removed this field, and not the whole record. */
-function isBeingRemoved(delta: StateChanges, head: string, key: string): boolean {
-  const last = delta.row(key).changes.at(-1);
-  if (last === undefined || last.value !== undefined) return false;
-  return !delta.row(head).changes.some(({ group }) => group[0] === last.group[0]);
+function isDeleteOfHead({ value, expiresAtMs, isCleanup, context }: Change): boolean {
+  return expiresAtMs !== undefined || (value === undefined && !isCleanup && !context.isEmpty);
+}
+
+/** The versions of a key that its pending changes replace, also those of earlier such changes. */
+function replacedIn(meta: Meta, key: string, row: Row): DatedValue[] {
+  if (row.changes.length === 0) return [];
+  // The servers may have dated a change a little later than the device has.
+  const written = row.changes.flatMap(({ value, serial, atMs, isCopied }) =>
+    value && !isCopied
+      ? { dot: localDot(meta, { serial }), value, writtenAtMs: atMs + MARGIN_MS }
+      : [],
+  );
+  const shown = versionsOf(meta, row, 0);
+  return [...row.versions, ...written]
+    .filter(({ value }) => !shown.some((each) => isSameValue(each.value, value)))
+    .map((each) => dated(key, decoded(each)));
 }
 
 function assemble(
-  { head, keys }: PulledRecord,
+  { head, keys }: Keys,
   versionsAt: (key: string) => readonly StoredVersion[],
 ): AssembledRecord {
   const reads = keys.map((key) => ({ key, versions: versionsAt(key).map(decoded) }));
@@ -110,8 +124,8 @@ function assemble(
   );
 }
 
-function decoded({ dot, value, writtenAtMs }: StoredVersion): RecordVersion {
+function decoded({ dot, value, writtenAtMs, user }: StoredVersion): RecordVersion {
   // oxlint-disable-next-line no-restricted-globals -- it does not read the clock
   const writtenAt = writtenAtMs === undefined ? undefined : new Date(writtenAtMs);
-  return { ...decodeVersion({ dot, value }), writtenAt };
+  return { ...decodeVersion({ dot, value }), writtenAt, user };
 }

@@ -1,27 +1,28 @@
 /**
- * Writes a record back if one of its edits has survived a delete. Without that, the record would
- * fall apart when the deleted content expires or is purged.
+ * Decides whether a device rescues a record after a pull, and puts what the model plans into the
+ * outbox.
  *
- * It happens in the step that installs the delete, because that is the last moment at which the
- * device has the values of a purged record.
+ * That happens in the step that installs the pull. It is the last moment at which the device has
+ * the values of a purged record, and knows what its own pending save has replaced.
  *
  * @see SPEC.md C-6
  */
-import { CausalContext, dotsEqual } from "@vclock/clock";
-import { type DatedValue, inRounds } from "@vclock/protocol/internal";
-import { isEqual } from "@vclock/sdk/internal";
-import { queueWriteBack } from "./write-back.js";
+import { dotsEqual } from "@vclock/clock";
+import { planRescue, type RecordWrite } from "@vclock/protocol/internal";
+import { edit } from "../../device/outbox/edit.js";
+import { endNeedlessRescue } from "./write-back.js";
 import { isOfOwner } from "../../device/owner.js";
 import { hasHead, keyFinder } from "./collections.js";
 import type { StateChanges, Edit, Row, StoredVersion } from "../../device/state.js";
 import { encodeValue, versionsOf } from "../../device/view.js";
-import { type PulledRecord, remainsOf, type RowsOfRecords } from "./removed.js";
+import { type PulledRecord, recordBefore, recordNow, type RowsOfRecords } from "./removed.js";
 import { keepSpares } from "./spares.js";
 
 /** @param replaced the rows that the pull has changed, as they were before it */
 export function rescueAfterPull(delta: StateChanges, replaced: RowsOfRecords, nowMs: number): void {
   const keysOf = keyFinder(delta);
   for (const [head, before] of replaced.byHead) {
+    endNeedlessRescue(delta, head);
     if (!lacksHead(delta.row(head))) continue;
     const record = { head, keys: keysOf(head), before };
     if (!isRescuer(delta, record, nowMs)) continue;
@@ -30,9 +31,7 @@ export function rescueAfterPull(delta: StateChanges, replaced: RowsOfRecords, no
   }
 }
 
-/**
- * For a record whose editor and deleter have not rescued it, as apps of earlier releases do not.
- */
+/** For a reader who has waited in vain for the editor. */
 export function rescueAsBystander(delta: StateChanges, head: string, nowMs: number): void {
   const keys = keyFinder(delta)(head);
   if (lacksHead(delta.row(head)) && keys.some((key) => key !== head && isShown(delta, key, nowMs)))
@@ -54,7 +53,10 @@ function isRescuer(
   const hasOwnVersion = (row: Row): boolean => row.versions.some((each) => isOwn(delta, row, each));
   const isEditor = survivors.some(hasPendingEdit) || (!isClearing && survivors.some(hasOwnVersion));
   const hasSpares = headNow.lost.some(({ isSpare }) => isSpare);
-  return isEditor || hasSpares || [headBefore, headNow].some((row) => hasOwnDelete(delta, row));
+  if (isEditor || hasSpares) return true;
+  // While a delete keeps the values, its device leaves the rescue to the editor.
+  const isDeleter = [headBefore, headNow].some((row) => hasOwnDelete(delta, row));
+  return isDeleter && recordNow(delta, { head, keys }, nowMs).state !== "edited";
 }
 
 /** A head with a pending change is looked at when that change has come back in a pull. */
@@ -100,22 +102,15 @@ function isOwn(
   return [...aliases, ...changes].some(({ dot }) => dot && dotsEqual(dot, version.dot));
 }
 
-/**
- * Writes the head and all fields, even those that have survived: another delete may be removing
- * them. The copies replace nothing, so the survivors keep their authors.
- */
 function rescue(
   delta: StateChanges,
   record: PulledRecord,
   by: "rescue" | "bystander",
   nowMs: number,
 ): void {
-  const { surviving, missing } = remainsOf(delta, record, nowMs);
-  if (!missing.some(({ key }) => key === record.head)) return;
-  const editOf = ({ key, value, atMs }: DatedValue): Edit => {
-    const { empty: context } = CausalContext;
-    return { key, value: encodeValue(value), atMs, context, writeBack: { by } };
+  const toEdit = ({ key, value, context, writtenAtMs = nowMs }: RecordWrite): Edit => {
+    return { key, value: encodeValue(value), atMs: writtenAtMs, context, writeBack: { by } };
   };
-  const values = inRounds([...surviving, ...missing], isEqual).flat();
-  queueWriteBack(delta, values.map(editOf));
+  for (const writes of planRescue(recordNow(delta, record, nowMs), recordBefore(delta, record)))
+    edit(delta, writes.map(toEdit));
 }

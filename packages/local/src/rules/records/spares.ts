@@ -7,15 +7,14 @@
  */
 import { CausalContext } from "@vclock/clock";
 import type { Value } from "@vclock/protocol";
-import { type DatedValue, inRounds } from "@vclock/protocol/internal";
-import { isEqual } from "@vclock/sdk/internal";
+import { type DatedValue, inRounds, removedValues } from "@vclock/protocol/internal";
 import { groupBy } from "../../device/group-by.js";
 import { localDot } from "../../device/meta.js";
 import { isOfOwner, isOwnLoss } from "../../device/owner.js";
 import { hasHead, headFinder, keyFinder } from "./collections.js";
 import type { StateChanges, Lost, Row } from "../../device/state.js";
 import { encodeValue, isSameValue, versionsOf } from "../../device/view.js";
-import { type PulledRecord, remainsOf, type RowsOfRecords } from "./removed.js";
+import { type PulledRecord, recordBefore, recordNow, type RowsOfRecords } from "./removed.js";
 
 /** Whose edit would be in an incomplete record without a lost value. */
 export type Need = "own" | "other";
@@ -38,11 +37,13 @@ export function keepSparesAfterPull(
   }
 }
 
-/** Gives spares to the keys that have no value in the cut. */
+/** Gives spares to the keys that have no value in the cut, the latest first. */
 export function keepSpares(delta: StateChanges, record: PulledRecord, nowMs: number): void {
-  const removed = inRounds(remainsOf(delta, record, nowMs).removed, isEqual)
+  const values = removedValues(recordNow(delta, record, nowMs), recordBefore(delta, record).values);
+  const removed = inRounds(values)
+    .reverse()
     .flat()
-    .filter(({ key }) => isEmpty(delta.row(key)))
+    .filter(({ key }) => isEmpty(delta.row(key)) && !isBeingRemoved(delta, record.head, key))
     .map(({ key, value, atMs }) => ({ key, value: encodeValue(value), atMs }));
   const hasValue = (lost: Lost, { value }: DatedValue<Value>): boolean =>
     isSameValue(lost.version.value, value);
@@ -50,15 +51,22 @@ export function keepSpares(delta: StateChanges, record: PulledRecord, nowMs: num
     withoutSpares(delta.row(dated.key)).some((each) => !each.isReplaced && hasValue(each, dated));
   // After a restore, the device would otherwise have each lost record twice.
   if (removed.every(isLostAnyway)) return;
-  for (const [key, values] of groupBy(removed, (each) => each.key)) {
+  for (const [key, ofKey] of groupBy(removed, (each) => each.key)) {
     const row = delta.row(key);
     // The app may have the id of an earlier spare.
-    const spares = values.map(
+    const spares = ofKey.map(
       (dated) =>
         row.lost.find((each) => each.isSpare && hasValue(each, dated)) ?? newSpare(delta, dated),
     );
     delta.setRow(key, { lost: [...withoutSpares(row), ...spares] });
   }
+}
+
+/** Whether the user has removed this field, and not the whole record. */
+function isBeingRemoved(delta: StateChanges, head: string, key: string): boolean {
+  const last = delta.row(key).changes.at(-1);
+  if (key === head || last === undefined || last.value !== undefined) return false;
+  return !delta.row(head).changes.some(({ group }) => group[0] === last.group[0]);
 }
 
 function newSpare(delta: StateChanges, { value, atMs }: DatedValue<Value>): Lost {

@@ -6,7 +6,7 @@
  * @see SPEC.md D-10, C-6
  */
 import { CausalContext } from "@vclock/clock";
-import { authorOfId } from "@vclock/protocol/internal";
+import { authorOfId, planFragmentDelete, splitRecord } from "@vclock/protocol/internal";
 import {
   type Change,
   type Edit,
@@ -16,16 +16,13 @@ import {
   type StoredVersion,
 } from "../../device/state.js";
 import { isWrittenBackBy } from "../reasons.js";
+import { recordNow } from "./removed.js";
 import { dropSpares, needFinder, withoutSpares } from "./spares.js";
-import { localDot } from "../../device/meta.js";
-import { headFinder } from "./collections.js";
+import { localDot, timeOf } from "../../device/meta.js";
+import { headFinder, keyFinder } from "./collections.js";
 import { isSameValue, versionsOf } from "../../device/view.js";
 import { bytesOf } from "../../device/outbox/check.js";
 import { edit } from "../../device/outbox/edit.js";
-
-/** Any request can take a group of this size. Few records need more than one. */
-const GROUP_KEYS_MAX = 900;
-const GROUP_BYTES_MAX = 512 * 1024;
 
 /** Turns a change into one that does nothing. */
 export const NO_EFFECT: Partial<Change> = {
@@ -47,7 +44,7 @@ export function isCopy(change: Edit): boolean {
 
 /**
  * Adds the values of one record, or one other value. The first value of each key is in the first
- * round. A round that needs several groups has the head in its last one.
+ * round.
  */
 export function queueWriteBack(delta: StateChanges, edits: readonly Edit[]): void {
   const rounds: Edit[][] = [];
@@ -57,19 +54,10 @@ export function queueWriteBack(delta: StateChanges, edits: readonly Edit[]): voi
     counts.set(each.key, round + 1);
     (rounds[round] ??= []).push(each);
   }
-  for (const round of rounds) {
-    const group: Edit[] = [];
-    let bytes = 0;
-    for (const each of round.sort((a, b) => b.key.length - a.key.length)) {
-      bytes += bytesOf([each]);
-      if (group.length === GROUP_KEYS_MAX || (group.length > 0 && bytes > GROUP_BYTES_MAX)) {
-        edit(delta, group.splice(0));
-        bytes = bytesOf([each]);
-      }
-      group.push(each);
-    }
-    edit(delta, group);
-  }
+  const groups = rounds.flatMap((round) =>
+    splitRecord(round, { bytesOf: (each) => bytesOf([each]) }),
+  );
+  for (const group of groups) edit(delta, group);
 }
 
 /** After a group was refused, drops the unsent rest of its record. Their values are lost again. */
@@ -86,9 +74,11 @@ export function giveUpWriteBack(
   const all = [...group, ...rest];
   const resent = all.filter((each) => isWrittenBackBy(each, "resend") && keepAsLost(delta, each));
   const head = headFinder(delta.meta)(key);
-  // An admin's delete has met an edit. The author rescues the record, so nothing is missing (A-8).
-  if (head !== undefined && error.code === "VC_NOT_ALLOWED" && hasOtherAuthor(delta, head))
+  if (head !== undefined && error.code === "VC_NOT_ALLOWED" && hasOtherAuthor(delta, head)) {
+    // An admin's delete has met an edit. The author rescues the record, or else it goes (A-8).
     dropSpares(delta, head);
+    if (group.some((each) => isWrittenBackBy(each, "rescue"))) deleteFragment(delta, head);
+  }
   const needOf = needFinder(delta);
   const isMissed = (change: Change): boolean =>
     delta.row(change.key).lost.some((each) => needOf(change.key, each));
@@ -100,6 +90,16 @@ export function giveUpWriteBack(
 function hasOtherAuthor({ meta }: StateChanges, head: string): boolean {
   const author = authorOfId(head.slice(0, -1));
   return author !== undefined && author !== meta.owner.user;
+}
+
+function deleteFragment(delta: StateChanges, head: string): void {
+  const record = recordNow(delta, { head, keys: keyFinder(delta)(head) }, 0);
+  const atMs = timeOf(delta.meta, delta.meta.syncedAtMs ?? 0);
+  for (const writes of planFragmentDelete(record))
+    edit(
+      delta,
+      writes.map(({ key, context }) => ({ key, context, atMs, isCleanup: true })),
+    );
 }
 
 /** @returns `false` if the device still has the value */
@@ -133,12 +133,19 @@ export function takeOutOfWriteBack(delta: StateChanges, edits: readonly Change[]
     const instead = withoutCopies(delta, key).at(-1) ?? earlier?.version;
     const fields = instead && { value: instead.value, atMs: instead.writtenAtMs ?? 0 };
     for (const copy of copies) delta.setChange(copy, fields ?? NO_EFFECT);
-    const changes = changesOfRecord(delta, key);
-    const head = headFinder(delta.meta)(key);
-    if (changes.some((each) => each.key !== head && withoutCopies(delta, each.key).length > 0))
-      continue;
-    for (const each of changes.filter(isUnsentRescue)) delta.setChange(each, undefined);
+    endNeedlessRescue(delta, headFinder(delta.meta)(key) ?? key);
   }
+}
+
+/**
+ * Drops an unsent rescue if no edit is left, as when Ann has seen Bob's edit and deleted it too.
+ */
+export function endNeedlessRescue(delta: StateChanges, head: string): void {
+  if (!delta.row(head).changes.some(isUnsentRescue)) return;
+  const hasEdit = (key: string): boolean => key !== head && withoutCopies(delta, key).length > 0;
+  if (keyFinder(delta)(head).some(hasEdit)) return;
+  for (const each of changesOfRecord(delta, head).filter(isUnsentRescue))
+    delta.setChange(each, undefined);
 }
 
 /** The values that a key of a record would show. A delete is none. */

@@ -56,12 +56,15 @@ export async function undo(stage: Stage, user: User): Promise<void> {
   const { id } = account;
   const before = await user.read(id);
   if (before !== undefined && before.$conflicts?.$deleted === undefined) return;
-  stage.tell(user, before ? "keeps" : "undoes", id);
-  const target = before ?? (await inTrash(stage, user, id)) ?? id;
+  // A toast with "Undo" has only the id, and does not know that the record is back.
+  const keeps = before !== undefined && account.saves.size % 2 === 0;
+  stage.tell(user, keeps ? "keeps" : "undoes", id);
+  const inList = before === undefined ? await inTrash(stage, user, id) : undefined;
+  const target = keeps ? before : (inList ?? id);
   if (!(await resolves(stage, user, user.cards.restore(target)))) return;
   stage.tell(user, "sees", id, shownIn(await user.read(id)));
   const undone = account.deletes.filter(({ isIntact, knownTo }) => isIntact && knownTo.has(user));
-  if (before === undefined && !user.isReleased) for (const each of undone) each.undoneBy = user;
+  if (!keeps && !user.isReleased) for (const each of undone) each.undoneBy = user;
   account.spoilDeletes();
   account.isRevived = true;
   account.hasReleasedWrite ||= user.isReleased;

@@ -2,6 +2,7 @@
 import { headKey } from "@vclock/protocol/internal";
 import { fail } from "../history.js";
 import { type Card, CARDS, dayOf, shownIn } from "./cards.js";
+import { excuse } from "./excuses.js";
 import type { Account, Delete, Save } from "./ledger.js";
 import { kindOf, type Mark, marksIn } from "./marks.js";
 import type { Stage } from "./stage.js";
@@ -28,7 +29,8 @@ export async function checkRecords(stage: Stage): Promise<void> {
   const setAside = new Map<User, Mark[]>();
   const ignored = new Set<string>();
   for (const user of stage.users) {
-    if (!(user.isReleased && mayMixLayouts(stage))) await checkConverged(user, cards);
+    if (user.isReleased && mayMixLayouts(stage)) excuse(stage, "the release shows less");
+    else await checkConverged(user, cards);
     const lost = await user.local.lost();
     setAside.set(user, marksIn([await user.local.rejected(), lost]));
     for (const { key } of lost)
@@ -53,7 +55,7 @@ export async function checkUnchanged(stage: Stage, before: readonly Card[]): Pro
     const isKept =
       shownIn(now).sort().join() === shownIn(card).sort().join() &&
       marksIn(card).every((mark) => marksIn(now).includes(mark));
-    if (!isKept && !isLeftToRelease(stage.ledger.of(card.id)))
+    if (!isKept && !isLeftToRelease(stage, stage.ledger.of(card.id)))
       fail("time", `${summaryOf(card)} has become ${summaryOf(now)}`);
   }
 }
@@ -89,84 +91,90 @@ function checkSaves(given: Case): void {
     const { mark, user } = save;
     if (there.includes(mark) || save.isReplaced || setAside.get(user)?.includes(mark)) continue;
     if (account.deletes.some((each) => hasDeleted(given, each, save))) continue;
-    if (isFaultOfRelease(account, save)) continue;
+    if (isFaultOfRelease(given, save)) continue;
     fail("lost", `${user.name}'s ${mark} of ${account.id} is not in ${summaryOf(card)}`);
   }
 }
 
+/** Whether a user has deleted this value, and nobody has undone that. */
 function hasDeleted(
-  { stage, account, card }: Case,
+  { stage, account, setAside }: Case,
   deletion: Delete,
   { mark, atMs }: Save,
 ): boolean {
   const { user, seen, undoneBy } = deletion;
-  const kind = kindOf(mark);
-  // A delete also removes the fields that its app does not know.
-  const hasSeen = user.app.kinds.includes(kind) ? seen.includes(mark) : atMs <= deletion.atMs;
-  if (!hasSeen || undoneBy === undefined) return hasSeen;
-  // At the quota, a delete keeps nothing. A restore or a rejection can take the undo away.
-  const isRefused = [user, undoneBy].some((each) => wasRefused(each, headKey(CARDS, account.id)));
-  if (user.hasMetQuota || stage.ledger.isRestored || isRefused) return true;
-  // It need not come back beside an edit that has survived the delete.
-  return marksIn(card).some(
-    (other) =>
-      kindOf(other) === kind && kind !== "label" && ![...seen, ...account.inserted].includes(other),
-  );
+  const isKnown = user.app.kinds.includes(kindOf(mark));
+  if (!(isKnown ? seen.includes(mark) : atMs <= deletion.atMs)) return false;
+  if (undoneBy === undefined)
+    return isKnown || excuse(stage, "an older app deletes fields that it does not know");
+  // The undo was rejected or lost, and its user was told.
+  if (setAside.get(undoneBy)?.includes(mark)) return true;
+  if (user.hasMetQuota) return excuse(stage, "a delete at the quota keeps nothing");
+  return stage.ledger.isRestored && excuse(stage, "a restore takes an undo back");
 }
 
-/**
- * The release erases the nested fields that it does not know, hides the values of a conflict that
- * fail the schema, and rescues no record.
- */
-function isFaultOfRelease(account: Account, { mark, user }: Save): boolean {
-  if (["sprint", "start", "end"].includes(kindOf(mark)) && account.hasReleasedWrite) return true;
-  return user.isReleased && account.deletes.length > 0;
+function isFaultOfRelease({ stage, account }: Case, { mark, user }: Save): boolean {
+  if (kindOf(mark) === "sprint" && account.hasReleasedWrite)
+    return excuse(stage, "the release erases nested fields");
+  if (["start", "end"].includes(kindOf(mark)) && account.hasReleasedWrite)
+    return excuse(stage, "the release shows less");
+  return user.isReleased && isLeftToRelease(stage, account);
 }
 
-function isLeftToRelease({ saves, deletes, hasReleasedWrite }: Account): boolean {
-  return hasReleasedWrite && deletes.length > 0 && saves.size > 0;
+function isLeftToRelease(stage: Stage, { deletes, hasReleasedWrite }: Account): boolean {
+  return hasReleasedWrite && deletes.length > 0 && excuse(stage, "the release rescues nothing");
 }
 
 /**
  * A record that is shown has a value for each field of its insert, unless a user has removed it.
  */
-function checkWhole({ stage, account, card, ignored }: Case): void {
-  if (card === undefined || isLeftToRelease(account)) return;
-  const isInvalid = card["$invalid"] !== undefined;
-  // The release does not rescue a record that a restore has taken from under its edit.
-  if (isInvalid && account.hasReleasedWrite && stage.ledger.isRestored)
-    return stage.world.history.count("ends incomplete");
-  // A rescue was refused, and the app that was told has ignored that.
-  if (isInvalid && ignored.has(headKey(CARDS, account.id)))
-    return stage.world.history.count("ends incomplete");
-  if (isInvalid && !(dayOf(card["start"]) >= dayOf(card["end"])))
-    fail("half record", `${summaryOf(card)}: ${String(card["$invalid"])}`);
+function checkWhole(given: Case): void {
+  const { stage, account, card } = given;
+  if (card === undefined) return;
+  if (card["$invalid"] !== undefined) {
+    if (isExcusedFragment(given)) return;
+    if (dayOf(card["start"]) >= dayOf(card["end"]))
+      excuse(stage, "two valid edits make an invalid record");
+    else fail("half record", `${summaryOf(card)}: ${JSON.stringify(card["$invalid"])}`);
+  }
   const there = marksIn(card);
   for (const mark of account.inserted) {
     const kind = kindOf(mark);
     const save = account.saves.get(mark) as Save;
-    if (account.removed.has(kind) || isFaultOfRelease(account, save)) continue;
     const isThere =
       kind === "label"
         ? there.includes(mark) || save.isReplaced
         : there.some((each) => kindOf(each) === kind);
-    if (!isThere) fail("half record", `${summaryOf(card)} has no ${kind}`);
+    if (isThere || account.removed.has(kind)) continue;
+    if (!isFaultOfRelease(given, save) && !isLeftToRelease(stage, account))
+      fail("half record", `${summaryOf(card)} has no ${kind}`);
   }
+}
+
+function isExcusedFragment({ stage, account, ignored }: Case): boolean {
+  // The app was told of the refusal, and has ignored that.
+  if (ignored.has(headKey(CARDS, account.id)))
+    return excuse(stage, "a refused rescue leaves a record incomplete");
+  if (account.hasReleasedWrite && stage.ledger.isRestored)
+    return excuse(stage, "the release rescues nothing");
+  return isLeftToRelease(stage, account);
 }
 
 /** In a conflict, the latest save is shown, whatever has been written back since. */
 function checkOrder({ stage, account: { saves, deletes }, card }: Case): void {
-  // A delete by the release keeps no times, so its values come back as the oldest.
-  const mayMeetOthers = deletes.length > 1 || stage.ledger.isRestored;
-  if (mayMeetOthers && deletes.some(({ user }) => user.isReleased)) return;
   const shown = shownIn(card);
-  const slackMs = SLACK_MS + MARGIN_MS * Math.max(1, deletes.length);
+  const mayMeetOthers = deletes.length > 1 || stage.ledger.isRestored;
   for (const mark of marksIn(card)) {
     const kind = kindOf(mark);
     if (shown.includes(mark) || kind === "label") continue;
     const hiding = saves.get(shown.find((each) => kindOf(each) === kind) ?? "");
-    if (hiding && hiding.lastAtMs + slackMs < (saves.get(mark)?.atMs ?? 0))
-      fail("hidden", `${hiding.mark} hides the later ${mark} in ${summaryOf(card)}`);
+    const earlierMs = (saves.get(mark)?.atMs ?? 0) - (hiding?.lastAtMs ?? Infinity);
+    if (earlierMs <= SLACK_MS) continue;
+    if (earlierMs <= SLACK_MS + MARGIN_MS * Math.max(1, deletes.length))
+      excuse(stage, "a value that is written back is dated earlier");
+    else if (mayMeetOthers && deletes.some(({ user }) => user.isReleased))
+      excuse(stage, "the release's delete keeps no times");
+    else fail("hidden", `${hiding?.mark} hides the later ${mark} in ${summaryOf(card)}`);
   }
 }
 

@@ -1,9 +1,15 @@
-/** Plans the writes of a delete and of its undo. @see SPEC.md C-3, C-5 */
+/**
+ * Plans a delete and its undo. A delete removes the fields, and keeps their values in the head for
+ * a while. An undo writes them back.
+ *
+ * @see SPEC.md C-3, C-5
+ */
 import { CausalContext, VersionVector } from "@vclock/clock";
 import {
   type DatedValue,
   DELETED_FOREVER,
   deletedHead,
+  type KeptValue,
   keptValues,
   liveValues,
 } from "../deletes.js";
@@ -42,19 +48,13 @@ export function planDelete(
       now.state === "live" ? contextCovering(now, now.key, isDelete(now)) : CausalContext.empty;
     return [[{ key: now.key, value: kept ?? DELETED_FOREVER, context, ttlMs }]];
   }
-  // A restore can bring back the rest of a broken record. The context of a read would cover some of
-  // its fields, but not its head.
-  const cover = now.state === "broken" ? contextOfDots : contextCovering;
-  const removals = keys.flatMap((key) => writeOf(key, undefined, cover(now, key, isSeen(key))));
-  // Beside an expired delete, the head's own context has only dots. A restore could then bring back
-  // a head that survives, although its fields do not.
-  const cut = CausalContext.of(
-    now.reads.get(keys[0] ?? now.key)?.context.cut ?? VersionVector.empty,
-  );
-  const context =
-    now.state === "broken"
-      ? contextCovering(now, now.key)
-      : contextCovering(now, now.key).merge(cut);
+  const removals = keys.flatMap((key) => {
+    // The servers may have lost the rest of a broken record, and a device may send it again. The
+    // context of a read would delete some of those fields unseen, and leave half a record.
+    const contextOf = now.state === "broken" ? contextOfDots : contextCovering;
+    return writeOf(key, undefined, contextOf(now, key, isSeen(key)));
+  });
+  const context = contextOfHead(now, keys[0]);
   const head: RecordWrite[] = kept
     ? [{ key: now.key, value: kept, context, ttlMs }]
     : writeOf(now.key, undefined, context);
@@ -62,27 +62,54 @@ export function planDelete(
 }
 
 /**
- * Removes the deletes of a record, and writes back what they have kept.
- * @param isUndo `false` if the user has seen the record outlive the delete, and keeps it as it is
+ * The delete of the head must reach as far as those of the fields. Say that the servers go back to
+ * a backup before it arrives, in which the record has an older head. If the delete removed the
+ * older fields but not that head, half a record would be left.
+ *
+ * The read of the head may not reach that far: if the device hides an expired delete there, its
+ * context names only single versions. So this adds the clock at which a field was read.
  */
-export function planUndo(now: StoredRecord, isUndo: boolean, isOneKey: boolean): Requests {
-  const record = { ...now, isOneKey: now.isOneKey ?? isOneKey };
+function contextOfHead(now: StoredRecord, field: string = now.key): CausalContext {
+  const context = contextCovering(now, now.key);
+  if (now.state === "broken") return context;
+  return context.merge(CausalContext.of(now.reads.get(field)?.context.cut ?? VersionVector.empty));
+}
+
+/** Writes back all that the deletes have kept and the record lacks, and removes the deletes. */
+export function planUndo(now: StoredRecord): Requests {
   const live = liveValues(now);
+  const kept = keptValues(now);
   const isMissing = ({ key, value }: DatedValue): boolean =>
     !live.some((each) => each.key === key && isSameData(each.value, value));
-  const kept = keptValues(record, isUndo);
-  const back =
-    now.state === "live" ? kept.filter((each) => isUndo && isMissing(each)) : [...live, ...kept];
+  return withoutDeletes(now, now.state === "live" ? kept.filter(isMissing) : [...live, ...kept]);
+}
+
+/**
+ * Keeps a record as its user sees it with the conflict `$deleted`, and removes the deletes. Until
+ * its rescue, it shows the deleted content with the surviving edits on top, so that is what is
+ * written.
+ */
+export function planKeep(now: StoredRecord): Requests {
+  if (now.state === "live") return withoutDeletes(now, []);
+  const live = liveValues(now);
+  const isCovered = ({ key, wasShown }: KeptValue): boolean =>
+    wasShown && live.some((each) => each.key === key);
+  return withoutDeletes(now, [...live, ...keptValues(now).filter((each) => !isCovered(each))]);
+}
+
+/** The deletes go last, because they have the values if a request before that fails. */
+function withoutDeletes(now: StoredRecord, back: readonly DatedValue[]): Requests {
   const context = contextCovering(now, now.key, isDelete(now));
-  const groups = withWriteBack(back, []).map((group) => Array.from(group));
-  const last = groups.at(-1) ?? [];
-  const at = last.findIndex(({ key }) => key === now.key);
-  // The deletes go last, because they have the values. Content that replaced them would get their
-  // time (R-18), and hide the edits before it.
-  if (last[at]?.value === true) last[at] = { ...last[at], context };
-  else if (at >= 0 || groups.length === 0) groups.push(writeOf(now.key, undefined, context));
-  else last.push(...writeOf(now.key, undefined, context));
-  return groups;
+  const removal = writeOf(now.key, undefined, context);
+  const requests = withWriteBack(back, []);
+  const last = requests.at(-1) ?? [];
+  const earlier = requests.slice(0, -1);
+  const head = last.find(({ key }) => key === now.key);
+  if (head === undefined) return [...earlier, [...last, ...removal]];
+  // A head with content must not replace the deletes. It would get their time (R-18), and hide an
+  // edit that Bob made before them.
+  if (head.value !== true) return [...requests, removal];
+  return [...earlier, last.map((each) => (each === head ? { ...head, context } : each))];
 }
 
 function isDelete({ deletes }: StoredRecord): (value: unknown) => boolean {

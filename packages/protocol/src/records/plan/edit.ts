@@ -11,8 +11,15 @@ import { isPlainObject } from "../../base/any-realm.js";
 import { packValue } from "../../msgpack/pack-value.js";
 import { type DatedValue, liveValues } from "../deletes.js";
 import { among, isSameData, own, patched, unique } from "../field-values.js";
-import { fieldKey, type Fields, isReserved, latestFirst, valueOfVersion } from "../layout.js";
-import { wholeOf } from "./rescue.js";
+import {
+  fieldKey,
+  type Fields,
+  isReserved,
+  latestFirst,
+  type RecordVersion,
+  valueOfVersion,
+} from "../layout.js";
+import { missingValues } from "./rescue.js";
 import {
   contentOfNames,
   contextCovering,
@@ -76,8 +83,7 @@ export function planInsert(now: StoredRecord, content: Fields, isOneKey: boolean
  */
 export function planEdit(now: StoredRecord, change: RecordEdit): Requests {
   const { edits, repeated } = change;
-  const missing =
-    now.state === "live" || change.isReset ? [] : wholeOf(now, change.seen, change.nowMs);
+  const missing = now.state === "live" || change.isReset ? [] : wholeRecord(now, change);
   const heads = [...liveValues(now), ...missing].filter(
     ({ key, value }) => key === now.key && isPlainObject(value),
   );
@@ -114,6 +120,35 @@ export function planEdit(now: StoredRecord, change: RecordEdit): Requests {
   const isReplaced = ({ key, value }: DatedValue): boolean =>
     byKey.some((each) => each.key === key && (each.replaces(value) || among(each.values)(value)));
   return withWriteBack([...back.filter((each) => !isReplaced(each)), ...later], first);
+}
+
+/** All values of a record that has no head: from its deletes, or else those that the user saw. */
+function wholeRecord(now: StoredRecord, { seen, nowMs }: RecordEdit): DatedValue[] {
+  const hasParts = [...seen.named.keys()].some(isReserved);
+  const isOneKey = !hasParts && seen.heads.some((each) => valueOfVersion(each) !== true);
+  const dated = (
+    key: string,
+    version?: RecordVersion,
+    value = valueOfVersion(version),
+  ): DatedValue => ({
+    key,
+    value,
+    atMs: version?.writtenAt?.getTime() ?? (version && "pending" in version ? nowMs : 0),
+  });
+  const [head, ...otherHeads] = seen.heads;
+  const values = isOneKey
+    ? [
+        dated(now.key, head, contentOfNames(seen.named)),
+        ...otherHeads.map((each) => dated(now.key, each)),
+      ]
+    : [
+        ...[...seen.named].flatMap(([name, versions]) =>
+          versions.map((each) => dated(fieldKey(now.key, name), each)),
+        ),
+        dated(now.key, head, true),
+      ];
+  const before = { values: values.filter(({ value }) => value !== undefined), replaced: [] };
+  return [...liveValues(now), ...missingValues({ ...now, isOneKey }, before)];
 }
 
 function fieldsOfHead({ key, value, atMs }: DatedValue): DatedValue[] {

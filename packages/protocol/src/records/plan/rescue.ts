@@ -1,51 +1,62 @@
-/** Plans the rescue of a record whose edit has survived a delete. @see SPEC.md C-6 */
-import { type DatedValue, keptValues, liveValues } from "../deletes.js";
-import {
-  fieldKey,
-  isReserved,
-  isWholeRecord,
-  type RecordVersion,
-  valueOfVersion,
-} from "../layout.js";
-import {
-  contentOfNames,
-  type Requests,
-  type Seen,
-  type StoredRecord,
-  withWriteBack,
-} from "./writes.js";
-
 /**
- * Writes back a record that has lost its head while an edit survives (C-6).
- * @param earlier the record before the change that has just been stored
+ * Plans the rescue of a record. Ann deletes a card while Bob, offline, ticks it. Her delete removes
+ * the head and the fields, and only his tick survives. A rescue writes the rest back, or the card
+ * would fall apart when it leaves the trash.
+ *
+ * Devices and clients notice that in different ways, and both call {@link planRescue}.
+ *
+ * @see SPEC.md C-6
  */
-export function planRescue(now: StoredRecord, earlier: StoredRecord, nowMs: number): Requests {
-  const { state } = now;
-  if (state !== "edited" && !(state === "broken" && isWholeRecord(earlier))) return [];
-  return withWriteBack(wholeOf(now, { named: earlier.versions, heads: earlier.heads }, nowMs), []);
+import { packValue } from "../../msgpack/pack-value.js";
+import { type DatedValue, keptValues, liveValues } from "../deletes.js";
+import { isSameData } from "../field-values.js";
+import type { AssembledRecord } from "../layout.js";
+import { type RecordWrite, type Requests, withWriteBack } from "./writes.js";
+
+/** What a rescuer knows of the time before the record lost its head. */
+export interface Before {
+  /** The record's values. They are needed if the delete has kept none. */
+  readonly values: readonly DatedValue[];
+  /** The versions that the rescuer's own save has replaced or removed. */
+  readonly replaced: readonly DatedValue[];
 }
 
-/** All values of a record that has no head: from its deletes, or else those that were seen. */
-export function wholeOf(now: StoredRecord, seen: Seen, nowMs: number): DatedValue[] {
-  const live = liveValues(now);
-  const hasParts = [...seen.named.keys()].some(isReserved);
-  const isOneKey = !hasParts && seen.heads.some((each) => valueOfVersion(each) !== true);
-  if (now.state === "deleted" || now.state === "edited")
-    return [...live, ...keptValues({ ...now, isOneKey }, false)];
-  const dated = (key: string, version: RecordVersion | undefined, value: unknown): DatedValue => ({
-    key,
-    value,
-    atMs: version?.writtenAt?.getTime() ?? (version && "pending" in version ? nowMs : 0),
-  });
-  const fields = [...seen.named].flatMap(([name, versions]) => {
-    const key = fieldKey(now.key, name);
-    if (now.reads.has(key) || isOneKey) return [];
-    return versions.map((each) => dated(key, each, valueOfVersion(each)));
-  });
-  const [head, ...others] = seen.heads;
-  const heads = [
-    dated(now.key, head, isOneKey ? contentOfNames(seen.named) : true),
-    ...(isOneKey ? others : []).map((each) => dated(now.key, each, valueOfVersion(each))),
-  ];
-  return [...live, ...fields.filter(({ value }) => value !== undefined), ...heads];
+/**
+ * Writes the head and all fields, even those that have survived: another delete may be removing
+ * them. The copies replace nothing, so the survivors keep their authors.
+ */
+export function planRescue(now: AssembledRecord, before: Before): Requests {
+  if (now.state !== "edited" && now.state !== "broken") return [];
+  const missing = missingValues(now, before);
+  if (!missing.some(({ key }) => key === now.key)) return [];
+  return withWriteBack([...liveValues(now), ...missing], [], { bytesOf });
+}
+
+/** The values to write back into a record that has no head. */
+export function missingValues(now: AssembledRecord, { values, replaced }: Before): DatedValue[] {
+  // Cat may have set a value again that Bob has replaced. Her version is the later one, and stays.
+  const isReplaced = ({ key, value, atMs }: DatedValue): boolean =>
+    replaced.some((own) => own.key === key && atMs <= own.atMs && isSameData(own.value, value));
+  // What was deleted for good returns only where the record would have a hole.
+  const isNeeded = ({ key }: DatedValue): boolean =>
+    hasKeptValues(now) || key === now.key || !now.reads.has(key);
+  return removedValues(now, values).filter((each) => isNeeded(each) && !isReplaced(each));
+}
+
+/** The values that a record had before it lost its head, as far as anyone knows. */
+export function removedValues(now: AssembledRecord, before: Before["values"]): Before["values"] {
+  return hasKeptValues(now) ? keptValues(now) : before;
+}
+
+/** What a record offers to a later rescue. A deleted one still has its values in the trash. */
+export function valuesOfRecord(record: AssembledRecord): DatedValue[] {
+  return hasKeptValues(record) ? keptValues(record) : liveValues(record);
+}
+
+function hasKeptValues({ state }: AssembledRecord): boolean {
+  return state === "edited" || state === "deleted";
+}
+
+function bytesOf({ key, value }: RecordWrite): number {
+  return key.length + packValue(value).length;
 }

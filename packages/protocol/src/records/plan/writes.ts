@@ -14,7 +14,7 @@ import {
   valueOfVersion,
   type VersionsByField,
 } from "../layout.js";
-import { splitRecord } from "./split.js";
+import { type SplitOptions, splitRecord } from "./split.js";
 
 /** A record with the context of each key's read. */
 export type StoredRecord = AssembledRecord<RecordKey & { readonly context: CausalContext }>;
@@ -39,20 +39,24 @@ export interface Seen {
   readonly heads: readonly RecordVersion[];
 }
 
-/** Adds values with their old times to a group of writes. They replace nothing. */
+/**
+ * Adds values with their old times to a request. They replace nothing.
+ * @param first the user's own writes, if there are any
+ */
 export function withWriteBack(
   values: readonly DatedValue[],
   first: readonly RecordWrite[],
+  options?: SplitOptions<RecordWrite>,
 ): Requests {
   const taken = new Set(first.map(({ key }) => key));
-  const groups: RecordWrite[][] = [[...first]];
+  const requests: RecordWrite[][] = [[...first]];
   for (const [round, all] of inRounds(values).entries()) {
     for (const { key, value, atMs } of all) {
       const write: RecordWrite = { key, value, context: CausalContext.empty, writtenAtMs: atMs };
-      (groups[round + Number(taken.has(key))] ??= []).push(write);
+      (requests[round + Number(taken.has(key))] ??= []).push(write);
     }
   }
-  return groups.flatMap(splitRecord);
+  return requests.flatMap((writes) => splitRecord(writes, options));
 }
 
 /** The content of the head of a record that is one key. */

@@ -1,0 +1,160 @@
+/** Which values return when an edit meets a delete, and who writes them. @see SPEC.md C-5, C-6 */
+import { updateStamped } from "@vclock/sdk/internal";
+import { describe, expect, onTestFinished, test, vi } from "vitest";
+import { cardsOf, MERGE, RIGHTS, startBoard } from "../support/cards.js";
+import { conflictsOf, racing } from "../support/records.js";
+import { clientOf } from "../support/servers.js";
+import { all } from "../support/world.js";
+
+const HEAD = "a/cards/{1}";
+const DAY_MS = 86_400_000;
+
+test("a rescue keeps the title that the editor has not seen, and an undo all of them", async () => {
+  const { ann, bob, sync, backend } = await startBoard();
+  await bob.goOffline();
+  await bob.cards.update("1", { title: "Bob's" });
+  await (await backend()).update("1", { title: "Cat's" });
+  await ann.sync();
+  await ann.cards.delete("1");
+  await sync();
+  expect(conflictsOf(await ann.card())).toEqual({ title: ["Bob's", "Cat's"], $deleted: [true] });
+  await ann.cards.restore("1");
+  await sync();
+  expect(conflictsOf(await bob.card())).toEqual({ title: ["Bob's", "Cat's"] });
+});
+
+test.each([
+  ["its id", { title: ["bread", "rye"] }],
+  ["the record", {}],
+])("restore with %s, after an edit has survived the delete", async (given, conflicts) => {
+  const { ann, bob, sync, part } = await startBoard();
+  await part();
+  await ann.cards.delete("1");
+  await bob.cards.update("1", { title: "rye" });
+  await sync();
+  const card = await ann.card();
+  expect(conflictsOf(card)).toEqual({ $deleted: [true] });
+  await ann.cards.restore(given === "its id" ? "1" : card);
+  await sync();
+  const restored = await bob.card();
+  expect([restored.title, conflictsOf(restored)]).toEqual(["rye", conflicts]);
+});
+
+test("a card stays deleted if its editor has deleted it too", async () => {
+  const { cluster, ann, bob, sync, part } = await startBoard();
+  await part();
+  await bob.cards.update("1", { assignee: "bob" });
+  await bob.cards.delete("1");
+  await ann.cards.delete("1");
+  await ann.sync();
+  const stop = ann.cards.subscribe(() => undefined);
+  // Bob's link is slow, so Ann sees his edit before his delete.
+  const client = await clientOf(cluster.ports, "bob");
+  await client.update(`${HEAD}/assignee`, "bob");
+  await ann.sync();
+  expect((await client.read(HEAD)).versions).toHaveLength(1);
+  await client.delete(`${HEAD}/assignee`);
+  await bob.sync().then(sync);
+  stop();
+  expect([await ann.card(), await bob.card()]).toEqual([undefined, undefined]);
+});
+
+describe.each([false, true])("a delete (forever: %s) meets a save", (forever) => {
+  const before = { assignee: "cy", labels: ["food", "urgent"] };
+  const save = { assignee: undefined, labels: [] };
+  const saved = { id: "1", title: "bread", labels: [], details: { priority: 1 } };
+  const conflicts = forever ? {} : { $deleted: [true] };
+
+  test("that a device has made offline, and its removals hold", async () => {
+    const { ann, bob, sync, part } = await startBoard({ merge: MERGE });
+    await ann.cards.update("1", before);
+    await sync().then(part);
+    await bob.cards.update("1", save);
+    await ann.cards.delete("1", { forever });
+    await ann.sync().then(ann.goOffline).then(bob.sync).then(sync);
+    const { $conflicts, ...card } = await ann.card();
+    expect([card, conflictsOf({ $conflicts })]).toEqual([saved, conflicts]);
+  });
+
+  test("of a backend, and its removals hold", async () => {
+    const { cluster, ann, bob, backend } = await startBoard({ merge: MERGE });
+    await Promise.all([ann.local.close(), bob.local.close()]);
+    const other = await backend();
+    await other.update("1", before);
+    const client = racing(await clientOf(cluster.ports, "bob"), () =>
+      other.delete("1", { forever }),
+    );
+    await cardsOf(client, { merge: MERGE }).update("1", save);
+    const { $conflicts, ...card } = (await other.get("1"))!;
+    expect([card, conflictsOf({ $conflicts })]).toEqual([saved, conflicts]);
+  });
+});
+
+test.each(["device", "backend"])(
+  "an undo by a %s keeps the order of an old conflict",
+  async (by) => {
+    const { cluster, ann, backend } = await startBoard(
+      {},
+      { root: { ...RIGHTS, administer: true } },
+    );
+    const root = await clientOf(cluster.ports, "root");
+    for (const [value, days] of [
+      ["older", 101],
+      ["newer", 100],
+    ] as const) {
+      const stamp = { writtenAtMs: Date.now() - days * DAY_MS, user: "cy" };
+      await updateStamped(root, [[`${HEAD}/assignee`, value, { context: "none" }]], [stamp]);
+    }
+    await ann.sync();
+    expect((await ann.card()).assignee).toBe("newer");
+    const cards = by === "device" ? ann.cards : await backend();
+    await cards.delete("1");
+    await ann.sync();
+    await cards.restore("1");
+    await ann.sync();
+    const card = await ann.card();
+    expect([card.assignee, conflictsOf(card)]).toEqual(["newer", { assignee: ["newer", "older"] }]);
+  },
+);
+
+test("a backend that reads leaves the editor a minute, however old the edit is", async () => {
+  const { cluster, ann, bob } = await startBoard({}, { root: { ...RIGHTS, administer: true } });
+  await ann.cards.delete("1");
+  await ann.sync();
+  await Promise.all([ann.local.close(), bob.local.close()]);
+  const root = await clientOf(cluster.ports, "root");
+  await root.update(`${HEAD}/title`, "rye");
+  const cards = cardsOf(root);
+  const isRescued = async (): Promise<boolean> => {
+    await cards.get("1");
+    // This read waits for a rescue that the first has begun.
+    await cards.get("1");
+    return (await root.read(HEAD)).versions.length > 1;
+  };
+  vi.useFakeTimers({ toFake: ["Date"], now: Date.now() + DAY_MS });
+  onTestFinished(() => void vi.useRealTimers());
+  expect(await isRescued()).toBe(false);
+  vi.setSystemTime(Date.now() + 60_000);
+  expect(await isRescued()).toBe(true);
+  expect(conflictsOf(await cards.get("1"))).toEqual({ title: ["bread", "rye"], $deleted: [true] });
+});
+
+test("a rescue that is still unsent ends when another user deletes the edit", async () => {
+  const users = { poor: { ...RIGHTS, storageBytes: 20_000 } };
+  const { cluster, ann, device } = await startBoard({}, users);
+  const poor = await device("poor");
+  await poor.sync().then(poor.goOffline);
+  await poor.cards.update("1", { title: "rye" });
+  // This waits at the quota, and the rescue behind it.
+  await poor.local.update("a/big", "x".repeat(30_000));
+  await ann.cards.delete("1");
+  await ann.sync();
+  poor.link.set("pass");
+  await expect.poll(async () => (await ann.card())?.title).toBe("rye");
+  await ann.cards.delete("1", { forever: true });
+  await ann.sync();
+  await expect.poll(() => poor.card()).toBeUndefined();
+  for (const { id } of await poor.local.pending()) await poor.local.discard(id);
+  await poor.sync();
+  expect(await all((await clientOf(cluster.ports, "cy")).keys("a/"))).toEqual([]);
+});
