@@ -1,6 +1,7 @@
-// Checks that `npm test` has a story for each promise of the specification. Without one, a change
-// could break a promise, and only the long run would notice.
-import { existsSync, readFileSync } from "node:fs";
+// Checks that the specification is tied to the code. `npm test` has a story for each promise.
+// Without one, a change could break a promise, and only the long run would notice. And each rule
+// links to its code and to a test. check-docs.mjs checks that these links have a target.
+import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 
@@ -10,6 +11,8 @@ import { LONG_ONLY } from "./schedule.mjs";
 const PROMISES = "spec/promises.md";
 const PROMISE_ROW = /^\| (P-\d+) /gm;
 const STORY_ROW = /^\| (P-[-P\d, ]+)\| `([^`\s]+\.test\.ts)` +\|$/gm;
+const RULE_HEADING = /^#+ ([A-Z]-\d+) /;
+const LINK = /\]\(([^)\s]+)\)/g;
 
 /**
  * @param {string} spec
@@ -34,6 +37,30 @@ export function checkPromises(spec, read) {
   return problems;
 }
 
+/**
+ * @param {string} file a part of the specification
+ * @param {string} markdown
+ * @returns {string[]} the problems, as messages
+ */
+export function checkRules(file, markdown) {
+  const problems = [];
+  for (const section of markdown.split(/^(?=#+ )/m)) {
+    const [, rule] = RULE_HEADING.exec(section) ?? [];
+    if (rule === undefined) continue;
+    if (linksAfter("**Enforced by**", section).length === 0)
+      problems.push(`${file}: ${rule} needs "**Enforced by**" with a link to its code`);
+    if (!linksAfter("**Tested by**", section).some((link) => link.endsWith(".test.ts")))
+      problems.push(`${file}: ${rule} needs "**Tested by**" with a link to a test`);
+  }
+  return problems;
+}
+
+/** The targets of the links in the paragraph that starts with a label. */
+function linksAfter(label, section) {
+  const paragraph = section.split("\n\n").find((each) => each.startsWith(label)) ?? "";
+  return Array.from(paragraph.matchAll(LINK), ([, link]) => link);
+}
+
 function isQuick(file) {
   const isLeftOut = LONG_ONLY.some((dir) => file.startsWith(`${dir.replace("/*", "")}/`));
   return !isLeftOut && !file.endsWith(".long.test.ts");
@@ -42,7 +69,11 @@ function isQuick(file) {
 function checkSpecification() {
   const read = (file) =>
     existsSync(join(root, file)) ? readFileSync(join(root, file), "utf8") : undefined;
-  const problems = checkPromises(readFileSync(join(root, PROMISES), "utf8"), read);
+  const parts = readdirSync(join(root, "spec")).map((name) => `spec/${name}`);
+  const problems = [
+    ...checkPromises(readFileSync(join(root, PROMISES), "utf8"), read),
+    ...parts.flatMap((file) => checkRules(file, readFileSync(join(root, file), "utf8"))),
+  ];
   for (const problem of problems) console.error(problem);
   process.exitCode = problems.length === 0 ? 0 : 1;
 }
