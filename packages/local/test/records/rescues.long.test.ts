@@ -12,9 +12,9 @@ const DAY_MS = 86_400_000;
 test("a rescue keeps the title that the editor has not seen, and an undo all of them", async () => {
   const { ann, bob, sync, backend } = await startBoard();
   await bob.goOffline();
-  await bob.cards.update("1", { title: "Bob's" });
   await (await backend()).update("1", { title: "Cat's" });
   await ann.sync();
+  await bob.cards.update("1", { title: "Bob's" });
   await ann.cards.delete("1");
   await sync();
   expect(conflictsOf(await ann.card())).toEqual({ title: ["Bob's", "Cat's"], $deleted: [true] });
@@ -40,23 +40,31 @@ test.each([
   expect([restored.title, conflictsOf(restored)]).toEqual(["rye", conflicts]);
 });
 
-test("a card stays deleted if its editor has deleted it too", async () => {
-  const { cluster, ann, bob, sync, part } = await startBoard();
-  await part();
-  await bob.cards.update("1", { assignee: "bob" });
-  await bob.cards.delete("1");
+test.each(["ann", "bob"] as const)(
+  "a card stays deleted if its editor has deleted it too, and %s syncs first",
+  async (first) => {
+    const board = await startBoard();
+    const { ann, bob, sync, part } = board;
+    onTestFinished(ann.cards.subscribe(() => undefined));
+    await part();
+    await bob.cards.update("1", { assignee: "bob" });
+    await bob.cards.delete("1");
+    await ann.cards.delete("1");
+    await board[first].sync();
+    await bob.sync().then(sync);
+    expect([await ann.card(), await bob.card()]).toEqual([undefined, undefined]);
+  },
+);
+
+test("a device whose delete has kept the values leaves the rescue to the editor", async () => {
+  const { cluster, ann } = await startBoard();
   await ann.cards.delete("1");
   await ann.sync();
-  const stop = ann.cards.subscribe(() => undefined);
-  // Bob's link is slow, so Ann sees his edit before his delete.
-  const client = await clientOf(cluster.ports, "bob");
-  await client.update(`${HEAD}/assignee`, "bob");
+  const bob = await clientOf(cluster.ports, "bob");
+  await bob.update(`${HEAD}/assignee`, "bob");
   await ann.sync();
-  expect((await client.read(HEAD)).versions).toHaveLength(1);
-  await client.delete(`${HEAD}/assignee`);
-  await bob.sync().then(sync);
-  stop();
-  expect([await ann.card(), await bob.card()]).toEqual([undefined, undefined]);
+  expect(conflictsOf(await ann.card())).toEqual({ $deleted: [true] });
+  expect((await bob.read(HEAD)).versions).toHaveLength(1);
 });
 
 describe.each([false, true])("a delete (forever: %s) meets a save", (forever) => {
