@@ -123,5 +123,9 @@ export function updateStamped(
 }
 
 export * from "./device/index.js";
+// For the simulation of apps, whose backend has a route without connections.
+export { errorOfReply } from "./connection/server-error.js";
+export { settingsOf } from "./options/settings.js";
+export { RoutedAccess } from "./store.js";
 // For `vc`, which reads backups, and checks a whole table before it imports it.
 export { decodeVersion, encodeValue } from "./values/value-codec.js";

@@ -8,10 +8,14 @@ import { simulateApps } from "./apps/run.js";
 import { shortestStory } from "./apps/shrink.js";
 import { expectCanary, testSeeds } from "./seeds.js";
 
-const SEEDS = { variable: "VC_APP_SEEDS", long: "1-60", full: "1-2000" };
+const SEEDS = { variable: "VC_APP_SEEDS", long: "1-40", full: "1-1000" };
+const LATER_SEEDS = { ...SEEDS, long: "200001-200040", full: "200001-201000" };
 const single = Number(process.env[SEEDS.variable]);
 
 testSeeds("no save is lost", SEEDS, simulateApps);
+// The variable chooses one range, which may also be of these seeds.
+if (process.env[SEEDS.variable] === undefined)
+  testSeeds("no save is lost with backends, tabs and authors", LATER_SEEDS, simulateApps);
 
 it.each([
   [31_399, "a draft removes a field whose earlier removal was rejected"],
@@ -50,6 +54,7 @@ it.each(APP_CANARIES)("finds the canary: %s", { timeout: 600_000 }, (_, check, c
 
 it("no save is lost, and the same seed gives the same run", async () => {
   const stories: string[][] = [[], []];
-  for (const story of stories) for (const seed of [1, 2]) await simulateApps(seed, { story });
+  for (const story of stories)
+    for (const seed of [1, 2, 200_176]) await simulateApps(seed, { story });
   expect(stories[1]).toEqual(stories[0]);
 });

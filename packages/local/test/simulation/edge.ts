@@ -50,6 +50,8 @@ export class Edge {
   readonly readOnly: Set<string> = new Set();
   /** The servers that refuse batches and send whole replies, as older releases do. */
   readonly older: Set<string> = new Set();
+  /** Whether a write rule denies a request. */
+  breaksRule: (user: string, request: ClientRequest) => boolean = () => false;
   readonly #world: World;
   readonly #uploads = new Map<string, Uploads>();
 
@@ -141,6 +143,7 @@ export class Edge {
         : "key" in request
           ? [request.key, ...others]
           : [];
+    if (this.breaksRule(user, request)) return false;
     if (isWrite(request) && this.readOnly.has(user)) return false;
     if (isWrite(request) && (user === ANONYMOUS || keys.includes(FORBIDDEN))) return false;
     return (

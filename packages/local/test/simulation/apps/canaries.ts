@@ -2,7 +2,9 @@
 import { CausalContext } from "@vclock/clock";
 import { isDeletedHead, latestFirst } from "@vclock/protocol/internal";
 import { type ReadResult, remove } from "@vclock/sdk";
+import { RoutedAccess } from "@vclock/sdk/internal";
 import { Housekeeper } from "../../../src/foundation/housekeeper.js";
+import type { RecordsMeta } from "../../../src/rules/records/collections.js";
 import { RowsOfRecords } from "../../../src/rules/records/removed.js";
 import { edit } from "../../../src/device/outbox/edit.js";
 import { isRescue, NO_EFFECT } from "../../../src/rules/records/write-back.js";
@@ -13,7 +15,9 @@ import type { Housekeeping, Transaction, Write } from "../../../src/foundation/i
 import { Records } from "../../../src/records/collection.js";
 import { FieldsView } from "../../../src/records/model/fields.js";
 import { Attempt } from "../../../src/records/model/edit-base.js";
+import { Engine } from "../../../src/sync/engine.js";
 import { type Canary, patch } from "../canaries.js";
+import { ADMIN } from "./rules.js";
 
 type Body = (transaction: Transaction) => Promise<unknown>;
 
@@ -210,6 +214,49 @@ const forgetsUploads = patch(
     },
 );
 
+/** Only a rescue and an undo write values with their old times. */
+const writesNothingBack = patch(RoutedAccess, "updateAged", () => async () => []);
+
+/** The tab that syncs takes the records for plain keys, unless it has opened their collection. */
+function rescuesOnlyWhereOpened(): Canary {
+  const opened = new WeakSet<Engine>();
+  const noting = patch(
+    DeviceFoundation,
+    "declareCollection",
+    (declare) =>
+      function (...args: unknown[]) {
+        opened.add(this.engine);
+        declare.apply(this, args);
+      },
+  );
+  const hiding = patch(
+    Engine,
+    "run",
+    (run) =>
+      function (step: (delta: StateChanges) => unknown, kind) {
+        const withoutCollections = (delta: StateChanges): unknown => {
+          const { collections }: RecordsMeta = delta.meta;
+          delta.setMeta<RecordsMeta>({ collections: [] });
+          const result = step(delta);
+          delta.setMeta<RecordsMeta>({ collections });
+          return result;
+        };
+        return run.call(this, opened.has(this) ? step : withoutCollections, kind);
+      },
+  );
+  return {
+    patch: () => {
+      const undos = [noting.patch?.(), hiding.patch?.()];
+      return () => undos.forEach((undo) => undo?.());
+    },
+  };
+}
+
+const setsForeignHead = writing(([key, value, options], _, user) => {
+  const isForeignHead = user === ADMIN && key.endsWith("~app:bob}");
+  return [key, isForeignHead ? { $deleted: {} } : value, options];
+});
+
 /** The fault, the checks that find it, and the seed at which one last did. */
 export const APP_CANARIES: readonly (readonly [string, string, Canary, number])[] = [
   ["a delete keeps only the shown values", "lost", keepsOnlyShown, 18],
@@ -294,4 +341,7 @@ export const APP_CANARIES: readonly (readonly [string, string, Canary, number])[
   ],
   ["concurrent changes of a merging field replace each other", "lost", readsOnePart, 87],
   ["valid edits hide a record", "lost", hidesInvalid, 11],
+  ["a client writes no values back", "half record", writesNothingBack, 200_056],
+  ["only a tab with the collection rescues", "half record", rescuesOnlyWhereOpened(), 200_073],
+  ["an admin's delete leaves a mark in the head", "rule", setsForeignHead, 200_000],
 ];

@@ -29,13 +29,13 @@ export interface App {
 const apps = new Map<string, App>();
 
 export function appOf(version: Version, swarm: Swarm): App {
-  const name = [version, swarm.oneKey, swarm.merges, swarm.ranges].join();
+  const name = [version, swarm.oneKey, swarm.merges, swarm.ranges, swarm.authors].join();
   const app = apps.get(name) ?? makeApp(version, swarm);
   apps.set(name, app);
   return app;
 }
 
-function makeApp(version: Version, { oneKey, merges, ranges }: Swarm): App {
+function makeApp(version: Version, { oneKey, merges, ranges, authors }: Swarm): App {
   const isNewer = version === "newer";
   const hasMerging = !(merges && version === "released");
   const kinds: Kind[] = ["title", "note"];
@@ -62,6 +62,7 @@ function makeApp(version: Version, { oneKey, merges, ranges }: Swarm): App {
     schema,
     oneKey,
     onInvalid: () => {},
+    ...(authors && { authors }),
     ...(isNewer && { storedAs: { title: "text" } }),
     ...(merges && hasMerging && { merge }),
   };

@@ -1,16 +1,19 @@
 /** Users delete records, undo that, and purge. */
 import { fail } from "../history.js";
+import type { Actor } from "./actor.js";
 import { type Card, pickCard, shownIn } from "./cards.js";
 import { FormEditor } from "./editors.js";
 import { resolves, touch } from "./edits.js";
+import type { Save } from "./ledger.js";
 import { type Mark, marksIn } from "./marks.js";
+import { ADMIN } from "./rules.js";
 import type { Stage } from "./stage.js";
 import type { User } from "./user.js";
 
 /** Deletes a record of the list, or the one that a form has opened some time ago. */
 export async function deleteCard(
   stage: Stage,
-  user: User,
+  user: Actor,
   foreverChance: number = 0.25,
 ): Promise<void> {
   const { random, swarm, ledger, world } = stage;
@@ -18,14 +21,17 @@ export async function deleteCard(
   const form = user.editor instanceof FormEditor && random.chance(0.5) ? user.editor : undefined;
   if (form === undefined && cards.length === 0) return;
   const card = form?.opened ?? pickCard(random, cards);
+  if (!user.mayEdit(card)) return deleteForeign(stage, user as User, card.id);
   const { id } = card;
   const forever = swarm.purges && random.chance(foreverChance);
-  const mayUseRow = swarm.tanstack && !user.isReleased && !form && user.editor?.type !== "row";
+  const mayUseRow =
+    swarm.tanstack && !user.isReleased && !user.isBackend && !form && user.editor?.type !== "row";
   const rows = mayUseRow && random.chance(0.5) ? await user.rows() : undefined;
   const account = ledger.of(id);
   const current = cards.find((each) => each.id === id);
-  // Users have seen their own saves, even those that the form does not show.
-  const own = marksIn(current).filter((mark) => account.saves.get(mark)?.user === user);
+  // Users have seen their own saves in this tab, even those that the form does not show.
+  const isOwn = (save: Save | undefined): boolean => save?.program === user.program;
+  const own = marksIn(current).filter((mark) => isOwn(account.saves.get(mark)));
   const seen = marksIn([card, form?.saved, own]);
   stage.tell(user, forever ? "deletes forever" : "deletes", id, seen, form ? "in the form" : "");
   const call = rows?.has(id)
@@ -42,15 +48,43 @@ export async function deleteCard(
     atMs: world.nowMs,
     seen,
     knownTo: new Set([user]),
-    isSynced: false,
+    isSynced: user.isBackend,
     isIntact,
   });
   account.hasReleasedWrite ||= user.isReleased;
 }
 
+/**
+ * Deletes another author's record for good. The servers reject that unless the user is an admin.
+ */
+async function deleteForeign(stage: Stage, user: User, id: string): Promise<void> {
+  // Such a delete removes all that the copy has, even if this tab does not show it yet.
+  await user.refresh();
+  const card = await user.read(id);
+  if (card === undefined) return;
+  const isAdmin = user.name === ADMIN;
+  const seen = marksIn(card);
+  stage.tell(user, isAdmin ? "deletes as an admin" : "tries to delete", id, seen);
+  await stage.finish("delete", user.cards.delete(card, { forever: true }));
+  if (!isAdmin) return;
+  const account = stage.ledger.of(id);
+  account.spoilDeletes();
+  account.deletes.push({
+    user,
+    atMs: stage.world.nowMs,
+    seen,
+    knownTo: new Set([user]),
+    isSynced: false,
+    isIntact: false,
+    isForeign: true,
+  });
+}
+
 /** Restores a deleted record, or keeps one that has the conflict `$deleted`. */
-export async function undo(stage: Stage, user: User): Promise<void> {
-  const known = [...stage.ledger.accounts.values()].filter(({ deletes }) => deletes.length > 0);
+export async function undo(stage: Stage, user: Actor): Promise<void> {
+  const known = [...stage.ledger.accounts.values()].filter(
+    (account) => account.deletes.length > 0 && user.mayEdit(account),
+  );
   if (known.length === 0) return;
   const account = pickCard(stage.random, known);
   const { id } = account;
@@ -73,7 +107,7 @@ export async function undo(stage: Stage, user: User): Promise<void> {
 
 /** An offline user deletes a record and undoes that, which must be as if nothing had happened. */
 export async function deleteByMistake(stage: Stage, user: User): Promise<void> {
-  const [card] = await user.list();
+  const [card] = await user.listEditable();
   if (card === undefined || card["$invalid"] || card.$conflicts?.$deleted) return;
   const stateOf = (shown: Card | undefined): string =>
     JSON.stringify([
@@ -89,17 +123,17 @@ export async function deleteByMistake(stage: Stage, user: User): Promise<void> {
   if (after !== before) fail("cancelled delete", `${before} has become ${after}`);
 }
 
-export async function purge(stage: Stage, user: User): Promise<void> {
+export async function purge(stage: Stage, user: Actor): Promise<void> {
   stage.tell(user, "purges");
   await stage.finish("purge", user.cards.purge());
   stage.ledger.spoilDeletes();
 }
 
 /** Some apps list the deleted records, and others only remember the id. */
-async function inTrash({ random }: Stage, user: User, id: string): Promise<Card | undefined> {
-  if (user.isReleased || random.chance(0.5)) return undefined;
-  for await (const card of user.cards.list({ id, deleted: true })) return card;
-  return undefined;
+async function inTrash(stage: Stage, user: Actor, id: string): Promise<Card | undefined> {
+  if (user.isReleased || stage.random.chance(0.5)) return undefined;
+  const first = user.cards.list({ id, deleted: true })[Symbol.asyncIterator]().next();
+  return (await (user.isBackend ? stage.finish("trash", first) : first)).value as Card | undefined;
 }
 
 function isSame(seen: readonly Mark[], card: Card | undefined): boolean {

@@ -1,5 +1,6 @@
 /** Users insert and edit records. Each save that resolves goes into the ledger. */
 import { fail } from "../history.js";
+import type { Actor } from "./actor.js";
 import {
   type Card,
   dayOf,
@@ -17,18 +18,23 @@ import type { User } from "./user.js";
 
 const LONG_NOTE_BYTES = 2_000;
 
-export async function insert(stage: Stage, user: User): Promise<void> {
-  const id = `r${stage.ledger.accounts.size + 1}`;
+export async function insert(stage: Stage, user: Actor): Promise<void> {
+  const { swarm, random, users, ledger } = stage;
+  const name = `r${ledger.accounts.size + 1}`;
+  const author = swarm.authors && user.isBackend ? random.pick(users).name : undefined;
+  const id = swarm.authors ? user.cards.newId({ name, author }) : name;
   const fields = newCard(stage, user);
   stage.tell(user, "inserts", id, fields);
-  await user.cards.insert({ ...fields, id });
-  stage.ledger.of(id).inserted = marksIn(fields);
+  ledger.of(id).inserted = marksIn(fields);
+  const call = user.cards.insert({ ...fields, id });
+  await (user.isBackend ? stage.finish("insert", call) : call);
   await saved(stage, user, id, fields, []);
 }
 
 /** Enters all fields anew, even if the record is deleted. */
-export async function upsert(stage: Stage, user: User): Promise<void> {
+export async function upsert(stage: Stage, user: Actor): Promise<void> {
   const account = stage.random.pick([...stage.ledger.accounts.values()]);
+  if (!user.mayEdit(account)) return;
   const { id } = account;
   const before = await user.read(id);
   const fields = newCard(stage, user);
@@ -40,7 +46,7 @@ export async function upsert(stage: Stage, user: User): Promise<void> {
   await saved(stage, user, id, fields, marksIn(before));
 }
 
-export async function openEditor(stage: Stage, user: User): Promise<void> {
+export async function openEditor(stage: Stage, user: Actor): Promise<void> {
   user.closeEditor();
   user.editor = await newEditor(stage, user);
   if (user.editor)
@@ -48,7 +54,7 @@ export async function openEditor(stage: Stage, user: User): Promise<void> {
 }
 
 /** Changes one field, and saves it at once. */
-export async function edit(stage: Stage, user: User, kind?: Kind): Promise<void> {
+export async function edit(stage: Stage, user: Actor, kind?: Kind): Promise<void> {
   const editor = await newEditor(stage, user);
   if (editor === undefined) return;
   enter(stage, user, editor, kind);
@@ -56,7 +62,7 @@ export async function edit(stage: Stage, user: User, kind?: Kind): Promise<void>
   editor.close();
 }
 
-export function enter(stage: Stage, user: User, editor: Editor, given?: Kind): void {
+export function enter(stage: Stage, user: Actor, editor: Editor, given?: Kind): void {
   const { card } = editor;
   if (card === undefined) return;
   const kind = given ?? stage.random.pick(["title", "note", ...user.app.kinds] as const);
@@ -68,7 +74,7 @@ export function enter(stage: Stage, user: User, editor: Editor, given?: Kind): v
   editor.set(fields);
 }
 
-export async function save(stage: Stage, user: User, editor: Editor): Promise<void> {
+export async function save(stage: Stage, user: Actor, editor: Editor): Promise<void> {
   const { id, entered, seen } = editor;
   if (Object.keys(entered).length === 0) return;
   stage.tell(user, `saves a ${editor.type}`, id, entered, "over", seen);
@@ -113,8 +119,8 @@ export async function saveAgain(stage: Stage, user: User, editor: Editor): Promi
 }
 
 /** Enters a new value for each field in conflict. */
-export async function resolveConflict(stage: Stage, user: User): Promise<void> {
-  const card = (await user.list()).find(({ $conflicts }) => marksIn($conflicts).length > 0);
+export async function resolveConflict(stage: Stage, user: Actor): Promise<void> {
+  const card = (await user.listEditable()).find(({ $conflicts }) => marksIn($conflicts).length > 0);
   if (card === undefined) return;
   const fields: Fields = {};
   for (const kind of user.app.kinds) {
@@ -131,7 +137,7 @@ export async function resolveConflict(stage: Stage, user: User): Promise<void> {
 /** @returns `false` if the call has told the user that it cannot be done */
 export async function resolves(
   stage: Stage,
-  user: User,
+  user: Actor,
   call: Promise<unknown>,
   wasInvalid: boolean = false,
 ): Promise<boolean> {
@@ -156,19 +162,21 @@ export function touch({ ledger, world }: Stage, id: string, marks: readonly Mark
 
 async function saved(
   stage: Stage,
-  user: User,
+  user: Actor,
   id: string,
   fields: Fields,
   seen: readonly Mark[],
 ): Promise<void> {
   const account = stage.ledger.of(id);
   const atMs = stage.world.nowMs;
+  const { program } = user;
   const marks = marksIn(fields);
   const added = marks.filter((mark) => !account.saves.has(mark));
   const replaced = seen.filter((mark) => !marks.includes(mark));
   for (const mark of added)
-    account.saves.set(mark, { mark, user, atMs, lastAtMs: atMs, isReplaced: false });
-  for (const each of account.saves.values()) each.isReplaced ||= replaced.includes(each.mark);
+    account.saves.set(mark, { mark, user, program, atMs, lastAtMs: atMs, isReplaced: false });
+  for (const mark of replaced) account.replaced.add(mark);
+  for (const each of account.saves.values()) each.isReplaced ||= account.replaced.has(each.mark);
   if ("note" in fields && fields["note"] === undefined) account.removed.add("note");
   account.hasReleasedWrite ||= user.isReleased;
 
@@ -180,6 +188,8 @@ async function saved(
   touch(stage, id, [...marks, ...[...account.saves.keys()].filter(isCarried)]);
   // The release writes all fields of a deleted record with the present time.
   if (user.isReleased) return touch(stage, id, [...account.saves.keys()]);
+  // The backend reads from the servers, where a user may have changed the record since.
+  if (user.isBackend) return;
   const missing = added.filter((mark) => !shownIn(card).includes(mark));
   if (missing.length > 0)
     fail("own save", `${user.name} has saved ${missing.join("")} and sees ${JSON.stringify(card)}`);
@@ -191,16 +201,16 @@ async function saved(
     );
 }
 
-async function newEditor({ random, swarm }: Stage, user: User): Promise<Editor | undefined> {
-  const cards = await user.list();
+async function newEditor({ random, swarm }: Stage, user: Actor): Promise<Editor | undefined> {
+  const cards = await user.listEditable();
   if (cards.length === 0) return undefined;
   const card = pickCard(random, cards);
-  const isCurrent = !user.isReleased;
+  const hasEditors = !user.isReleased && !user.isBackend;
   // A second transaction on a row would build on the edits of the first, which are not saved.
-  const mayUseRow = isCurrent && swarm.tanstack && user.editor?.type !== "row";
+  const mayUseRow = hasEditors && swarm.tanstack && user.editor?.type !== "row";
   const editor = await choose<() => Editor | Promise<Editor>>(random, [
     [1, () => new FormEditor(user.cards, card)],
-    [isCurrent && swarm.drafts && 2, async () => new DraftEditor(await user.cards.draft(card.id))],
+    [hasEditors && swarm.drafts && 2, async () => new DraftEditor(await user.cards.draft(card.id))],
     [mayUseRow && 2, async () => new RowEditor(await user.rows(), card.id)],
   ])();
   editor.invalid = card["$invalid"];
@@ -211,7 +221,7 @@ function isIncomplete(invalid: unknown): boolean {
   return String(invalid).includes("incomplete");
 }
 
-function newCard(stage: Stage, { app }: User): Fields {
+function newCard(stage: Stage, { app }: Actor): Fields {
   const [title, note, priority, sprint, label, start, end] = (
     ["title", "note", "priority", "sprint", "label", "start", "end"] as const
   ).map((kind) => app.kinds.includes(kind) && stage.newMark(kind));

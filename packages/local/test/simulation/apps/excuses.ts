@@ -29,6 +29,10 @@ export const EXCUSES = {
     DELETES,
     "So of two values that were set within five seconds, the earlier one can be shown",
   ],
+  "an admin's delete takes a backend's edit with it": [
+    "apps/rules.md",
+    "A backend's edit at the same time leaves it either whole or deleted.",
+  ],
   "the release erases nested fields": [
     RELEASES,
     "When they save an object, they erase the nested fields that their schema does not know.",

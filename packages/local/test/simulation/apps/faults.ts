@@ -17,7 +17,7 @@ export async function sync(stage: Stage, user: User): Promise<void> {
   stage.tell(user, "syncs");
   user.setOnline(true);
   const wait = new AbortController();
-  const synced = user.local.synced({ signal: wait.signal }).then(stage.ledger.syncing(user));
+  const synced = user.synced({ signal: wait.signal }).then(stage.ledger.syncing(user));
   if (await stage.waitFor(synced, SYNC_MS)) await synced;
   wait.abort();
   if (stage.swarm.mostlyOffline) user.setOnline(false);
@@ -25,10 +25,15 @@ export async function sync(stage: Stage, user: User): Promise<void> {
 
 export async function reopen(stage: Stage, user: User): Promise<void> {
   stage.tell(user, "reopens the app");
-  await stage.finish("close", user.close());
-  await user.open();
+  await stage.finish("close", user.closeTab());
+  await user.reopenTab();
   // An app opens its files at its start, or their uploads would not continue.
   if (stage.swarm.files) void user.files;
+}
+
+export async function switchTab(stage: Stage, user: User): Promise<void> {
+  stage.tell(user, "switches the tab");
+  await user.switchTab();
 }
 
 export function setPermission(stage: Stage, user: User, mayWrite: boolean): void {

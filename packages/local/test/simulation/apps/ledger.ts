@@ -1,11 +1,13 @@
 /** What each user saw and did with the records. The oracle knows nothing else. */
+import type { Actor } from "./actor.js";
 import type { Kind, Mark } from "./marks.js";
-import type { User } from "./user.js";
 
 /** A value whose save has resolved. */
 export interface Save {
   readonly mark: Mark;
-  readonly user: User;
+  readonly user: Actor;
+  /** The tab or process that has made it. */
+  readonly program: object;
   readonly atMs: number;
   /** When a user last saved a value that has it, such as an object with another nested field. */
   lastAtMs: number;
@@ -14,15 +16,17 @@ export interface Save {
 }
 
 export interface Delete {
-  readonly user: User;
+  readonly user: Actor;
   readonly atMs: number;
   readonly seen: readonly Mark[];
   /** The users who certainly have it: its author, and those who have synced after the author. */
-  readonly knownTo: Set<User>;
+  readonly knownTo: Set<Actor>;
   isSynced: boolean;
   /** Whether nothing can have removed the content that it keeps for an undo. */
   isIntact: boolean;
-  undoneBy?: User;
+  /** Whether an admin has made it in another author's record. */
+  readonly isForeign?: boolean;
+  undoneBy?: Actor;
   /** Whether the servers' backup may have it. */
   mayBeBackedUp?: boolean;
   /** Whether a restore has certainly lost it. */
@@ -32,6 +36,8 @@ export interface Delete {
 /** The history of one record. */
 export class Account {
   readonly saves: Map<Mark, Save> = new Map();
+  /** A user can replace a value of the backend before its save has resolved. */
+  readonly replaced: Set<Mark> = new Set();
   readonly deletes: Delete[] = [];
   /** The values of its insert. */
   inserted: readonly Mark[] = [];
@@ -75,7 +81,7 @@ export class Ledger {
   }
 
   /** Call it before `synced`. @returns call it when that has resolved */
-  syncing(user: User): () => void {
+  syncing(user: Actor): () => void {
     const earlier = this.deletes.filter((each) => each.isSynced || each.user === user);
     return () => {
       for (const each of earlier) {

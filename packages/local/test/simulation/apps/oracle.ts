@@ -1,6 +1,7 @@
 /** Compares the records that the healed devices show with what their users saw and did. */
 import { headKey } from "@vclock/protocol/internal";
 import { fail } from "../history.js";
+import type { Actor } from "./actor.js";
 import { type Card, CARDS, dayOf, shownIn } from "./cards.js";
 import { excuse } from "./excuses.js";
 import type { Account, Delete, Save } from "./ledger.js";
@@ -19,7 +20,7 @@ interface Case {
   readonly account: Account;
   readonly card: Card | undefined;
   /** What each user's app can get back. */
-  readonly setAside: ReadonlyMap<User, readonly Mark[]>;
+  readonly setAside: ReadonlyMap<Actor, readonly Mark[]>;
   /** The keys that an app lists as lost, after it was told of a refusal. */
   readonly ignored: ReadonlySet<string>;
 }
@@ -91,17 +92,13 @@ function checkSaves(given: Case): void {
     const { mark, user } = save;
     if (there.includes(mark) || save.isReplaced || setAside.get(user)?.includes(mark)) continue;
     if (account.deletes.some((each) => hasDeleted(given, each, save))) continue;
-    if (isFaultOfRelease(given, save)) continue;
+    if (isFaultOfRelease(given, save) || isDeletedByAdmin(given, save)) continue;
     fail("lost", `${user.name}'s ${mark} of ${account.id} is not in ${summaryOf(card)}`);
   }
 }
 
 /** Whether a user has deleted this value, and nobody has undone that. */
-function hasDeleted(
-  { stage, account, setAside }: Case,
-  deletion: Delete,
-  { mark, atMs }: Save,
-): boolean {
+function hasDeleted({ stage, setAside }: Case, deletion: Delete, { mark, atMs }: Save): boolean {
   const { user, seen, undoneBy } = deletion;
   const isKnown = user.app.kinds.includes(kindOf(mark));
   if (!(isKnown ? seen.includes(mark) : atMs <= deletion.atMs)) return false;
@@ -111,6 +108,12 @@ function hasDeleted(
   if (setAside.get(undoneBy)?.includes(mark)) return true;
   if (user.hasMetQuota) return excuse(stage, "a delete at the quota keeps nothing");
   return stage.ledger.isRestored && excuse(stage, "a restore takes an undo back");
+}
+
+function isDeletedByAdmin({ stage, account, card }: Case, { user }: Save): boolean {
+  if (!user.isBackend || !account.deletes.some(({ isForeign }) => isForeign)) return false;
+  const wasGone = card === undefined || account.isRevived;
+  return wasGone && excuse(stage, "an admin's delete takes a backend's edit with it");
 }
 
 function isFaultOfRelease({ stage, account }: Case, { mark, user }: Save): boolean {
@@ -206,7 +209,7 @@ function wasDisturbed({ ledger, users }: Stage, account: Account): boolean {
   return ledger.isRestored || users.some((user) => wasRefused(user, headKey(CARDS, account.id)));
 }
 
-function wasRefused({ refusedKeys }: User, head: string): boolean {
+function wasRefused({ refusedKeys }: Actor, head: string): boolean {
   return refusedKeys.some((key) => key.startsWith(head));
 }
 

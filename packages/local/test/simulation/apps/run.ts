@@ -26,10 +26,14 @@ import {
   sync,
   setOnline,
   setPermission,
+  switchTab,
 } from "./faults.js";
 import { Uploaders } from "./files.js";
 import { replaceGlobals } from "./globals.js";
+import { deleteDuringEdit, editBeforeDelete, runJob } from "./jobs.js";
 import { checkRecords, checkUnchanged } from "./oracle.js";
+import { checkOtherReaders } from "./readers.js";
+import { checkRefusals } from "./rules.js";
 import {
   collide,
   deleteAroundRescue,
@@ -109,16 +113,19 @@ async function begin(stage: Stage): Promise<void> {
   stage.story.push(
     features.join(", "),
     ...users.map(({ name, app, resends }) => `${name}: ${app.version}, resends ${resends}`),
+    ...(swarm.tabs ? users.map(({ name, tabs }) => `${name}: ${JSON.stringify(tabs)}`) : []),
   );
   for (const user of users) await user.open();
   // A backup from before the first insert makes a restore lose whole records.
   backUp(stage);
-  await insert(stage, users[0]);
+  // An id names its author, and a new copy must first learn who its user is.
+  if (swarm.authors) await syncAll(stage);
+  await insert(stage, users[swarm.authors ? 1 : 0]);
   await syncAll(stage);
 }
 
 async function act({ stage, typists, uploaders }: Run, user: User): Promise<void> {
-  const { swarm, random, ledger, world, edge } = stage;
+  const { swarm, random, ledger, world, edge, backend } = stage;
   const { editor } = user;
   const isCurrent = !user.isReleased;
   const isOffline = user.link.state === "down" && !user.local.status.online;
@@ -166,7 +173,15 @@ async function act({ stage, typists, uploaders }: Run, user: User): Promise<void
     [swarm.deletes && swarm.rejections && 2, () => refuseRescue(stage, user)],
     [swarm.rejections && 3, () => rejectSave(stage, user)],
     [swarm.restores && 3, () => loseWork(stage, user, work)],
+    [user.tabs.apps > 1 && 15, () => switchTab(stage, user)],
   ];
+  if (backend) {
+    choices.push(
+      [30, () => runJob(stage, backend, user)],
+      [swarm.deletes && 3, () => editBeforeDelete(stage, backend, user)],
+      [swarm.deletes && 3, () => deleteDuringEdit(stage, backend, user)],
+    );
+  }
   if (editor) {
     choices.push(
       [4, () => enter(stage, user, editor)],
@@ -186,6 +201,9 @@ async function end(run: Run): Promise<void> {
   await passMonth(stage);
   await syncAll(stage);
   await checkUnchanged(stage, cards);
+  await checkOtherReaders(stage);
+  const { authors, rejections, quota, restores } = stage.swarm;
+  if (authors && !rejections && !quota && !restores) checkRefusals(stage.users);
   if (stage.swarm.text) {
     // A document that opens tries again to fill the gaps whose fillers the servers have refused.
     await typists.reopen();
@@ -203,7 +221,7 @@ async function heal({ stage, typists, uploaders }: Run): Promise<void> {
   if (swarm.quota) world.servers.storageBytes = 1 << 30;
   for (const user of users) {
     if (user.hasMetQuota) world.history.count("meets the quota");
-    user.closeEditor();
+    user.closeEditors();
     user.setOnline(true);
   }
   for (let round = 0; round < ROUNDS_MAX; round++) {
@@ -225,7 +243,7 @@ async function syncAll(stage: Stage): Promise<void> {
   const { users, world } = stage;
   for (let round = 0; round < ROUNDS_MAX; round++) {
     const { writes } = stage;
-    await stage.finish("synced", Promise.all(users.map(({ local }) => local.synced())));
+    await stage.finish("synced", Promise.all(users.map((user) => user.synced())));
     if (stage.writes === writes && users.every(({ local }) => local.status.pending === 0)) return;
     await world.run(150);
   }

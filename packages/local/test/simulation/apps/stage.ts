@@ -4,11 +4,14 @@ import { Cluster } from "../cluster.js";
 import { Edge } from "../edge.js";
 import { fail } from "../history.js";
 import { World } from "../world.js";
+import type { Actor } from "./actor.js";
+import { Backend } from "./backend.js";
 import { appOf, type Version } from "./cards.js";
 import { Ledger } from "./ledger.js";
 import { type Kind, type Mark, markOf } from "./marks.js";
+import { breaksRule } from "./rules.js";
 import { drawSwarm, type Swarm } from "./swarm.js";
-import { User } from "./user.js";
+import { ONE_TAB, User } from "./user.js";
 
 /** With room for no long note, for one, and for two. */
 const QUOTAS_BYTES = [1_500, 3_000, 5_000];
@@ -21,12 +24,14 @@ export class Stage {
   readonly edge: Edge;
   /** The first one has the newer schema, and so sees all fields. */
   readonly users: readonly [User, User, User];
+  readonly backend: Backend | undefined;
   readonly ledger: Ledger = new Ledger();
   /** For the choices of users. Each step has its own, so that a run can leave out other steps. */
   random: Random;
   /** How many writes the servers have accepted. */
   writes = 0;
   #marks = 0;
+  #interruption: (() => Promise<void>) | undefined;
 
   /** @param story gets a line for each thing that happens */
   constructor(
@@ -34,12 +39,18 @@ export class Stage {
     readonly story: string[],
   ) {
     const random = new Random(BigInt(seed));
-    const swarm = drawSwarm(random);
+    const swarm = drawSwarm(random, seed);
     const quotaBytes = swarm.quota ? random.pick(QUOTAS_BYTES) : undefined;
     const servers = new Cluster(random, false, quotaBytes, ({ tuning, ...setup }) => {
       // Records rely on the real limit of siblings.
       const { siblingsMax: _, ...others } = tuning;
-      return { ...setup, tuning: others, servers: swarm.threeServers ? 3 : 1 };
+      // A client also relies on the real size of a page, which has a whole record from one moment.
+      const { keysPageMax: __, ...forClients } = others;
+      return {
+        ...setup,
+        tuning: swarm.backend ? forClients : others,
+        servers: swarm.threeServers ? 3 : 1,
+      };
     });
     this.swarm = swarm;
     this.random = random.fork();
@@ -49,6 +60,8 @@ export class Stage {
       if (reply.type === "writeReply") this.writes++;
     };
     this.edge = new Edge(this.world);
+    if (swarm.authors) this.edge.breaksRule = breaksRule;
+    this.backend = swarm.backend ? new Backend(this, appOf("newer", swarm)) : undefined;
     this.users = [
       this.#user("ann", "newer"),
       this.#user("bob", swarm.olderSchema ? "older" : "newer"),
@@ -62,7 +75,7 @@ export class Stage {
   }
 
   /** Adds a line to the story, and counts its verb. */
-  tell(subject: User | "servers" | "time", verb: string, ...details: unknown[]): void {
+  tell(subject: Actor | "servers" | "time", verb: string, ...details: unknown[]): void {
     const name = typeof subject === "string" ? subject : subject.name;
     const rest = details.map((each) =>
       typeof each === "string" ? each : JSON.stringify(each, brief),
@@ -78,23 +91,48 @@ export class Stage {
   }
 
   /** @returns whether the call has ended in time */
-  waitFor(call: Promise<unknown>, ms: number): Promise<boolean> {
+  async waitFor(call: Promise<unknown>, ms: number): Promise<boolean> {
     let hasEnded = false;
     const end = (): boolean => (hasEnded = true);
     call.then(end, end);
-    return this.world.run(ms, () => hasEnded);
+    while (await this.world.run(ms, () => hasEnded || this.#interruption !== undefined)) {
+      const interruption = this.#interruption;
+      if (interruption === undefined) return true;
+      this.#interruption = undefined;
+      await interruption();
+    }
+    return false;
+  }
+
+  /**
+   * Runs other actions in the middle of the call that the stage is waiting for. They cannot run
+   * beside that wait, because only one loop at a time may drive the world.
+   */
+  interrupt(actions: () => Promise<unknown>): Promise<void> {
+    return new Promise((resume) => {
+      this.#interruption = async () => {
+        await actions();
+        resume();
+      };
+    });
   }
 
   #user(name: string, version: Version): User {
-    const resends = this.world.random.pick(["at once", "later", "later", "never"] as const);
-    // Today's `resend` is not that of the release.
-    return new User(
-      this.world,
-      this.edge,
-      name,
-      appOf(version, this.swarm),
-      version === "released" ? "never" : resends,
-    );
+    const { world, edge, swarm } = this;
+    const { random } = world;
+    const resends = random.pick(["at once", "later", "later", "never"] as const);
+    const tabs = swarm.tabs && {
+      apps: random.pick([1, 2, 2]),
+      bare: random.pick(["first", "first", "last", "none"] as const),
+      messageMs: random.pick([0, 5, 200]),
+      hasLocks: random.chance(0.75),
+    };
+    // A rule applies only to the users of an issuer.
+    return new User(world, edge, swarm.authors ? `app:${name}` : name, appOf(version, swarm), {
+      // Today's `resend` is not that of the release.
+      resends: version === "released" ? "never" : resends,
+      tabs: tabs || ONE_TAB,
+    });
   }
 }
 

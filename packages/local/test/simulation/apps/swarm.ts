@@ -26,11 +26,37 @@ const CHANCES = {
   threeServers: 0.15,
 } as const;
 
-export type Swarm = Readonly<Record<keyof typeof CHANCES, boolean>>;
+/** Only the seeds from {@link LATER_FEATURES_FROM} on have these. */
+const LATER_CHANCES = {
+  /** A backend works on the records through a client of the SDK. */
+  backend: 0.4,
+  /** Each user has several tabs on one storage. */
+  tabs: 0.35,
+  /** Only its author may edit a record, and an admin may delete it. */
+  authors: 0.25,
+} as const;
 
-export function drawSwarm(random: Random): Swarm {
-  const drawn = Object.entries(CHANCES).map(([name, chance]) => [name, random.chance(chance)]);
-  return Object.fromEntries(drawn) as Swarm;
+/** Tests and canaries name lower seeds, whose stories must not change. */
+export const LATER_FEATURES_FROM = 200_000;
+
+export type Swarm = Readonly<Record<keyof typeof CHANCES | keyof typeof LATER_CHANCES, boolean>>;
+
+export function drawSwarm(random: Random, seed: number): Swarm {
+  const isLater = seed >= LATER_FEATURES_FROM;
+  const drawn = Object.fromEntries([
+    ...Object.entries(CHANCES).map(([name, chance]) => [name, random.chance(chance)]),
+    ...Object.entries(LATER_CHANCES).map(([name, chance]) => [
+      name,
+      isLater && random.chance(chance),
+    ]),
+  ]) as Swarm;
+  return {
+    ...drawn,
+    // A backend keeps no copy, so a restore loses its saves by design.
+    restores: drawn.restores && !drawn.backend,
+    // The release knows no authors.
+    oldRelease: drawn.oldRelease && !drawn.authors,
+  };
 }
 
 export type Choice<T> = readonly [weight: number | false, item: T];

@@ -6,7 +6,7 @@ import { VALUE_BYTES_MAX } from "@vclock/protocol";
 import { openParts } from "@vclock/sdk/internal";
 import * as Y from "yjs";
 import { type Files, openFiles } from "../../../src/files.js";
-import { type Local, type LocalEvent, memoryStorage } from "../../../src/index.js";
+import type { Local, LocalEvent } from "../../../src/index.js";
 import { LocalCopy } from "../../../src/local.js";
 import { collection } from "../../../src/records.js";
 import { Engine } from "../../../src/sync/engine.js";
@@ -16,7 +16,9 @@ import { type DocProvider, syncDoc } from "../../../src/yjs.js";
 import { type Edge, tokenOf } from "../edge.js";
 import { Link } from "../link.js";
 import type { World } from "../world.js";
-import { type App, type Card, CARDS, type Cards } from "./cards.js";
+import { Actor } from "./actor.js";
+import { Browser, type BrowserOptions } from "./browser.js";
+import { type App, CARDS, type Cards } from "./cards.js";
 import type { Editor, Rows } from "./editors.js";
 import { releasedCards } from "./release.js";
 
@@ -32,40 +34,62 @@ export interface OpenDocument {
   readonly provider: DocProvider;
 }
 
+export interface Tabs extends BrowserOptions {
+  /** In how many tabs the user works. */
+  readonly apps: number;
+  /** When a further tab opens, which has the copy but never opens a collection. */
+  readonly bare: "first" | "last" | "none";
+}
+
+export const ONE_TAB: Tabs = { apps: 1, bare: "none", messageMs: 0, hasLocks: true };
+
 /** What ends when the app is closed. The app opens each layer when it first needs it. */
 interface Tab {
   readonly engine: Engine;
   readonly local: Local;
+  editor?: Editor | undefined;
   cards?: Cards;
   rows?: Rows;
   files?: Files;
   document?: OpenDocument | undefined;
 }
 
-export class User {
+export class User extends Actor {
+  readonly isBackend = false;
   readonly link: Link;
-  /** The form that is open. */
-  editor: Editor | undefined;
-  hasMetQuota = false;
-  /** The keys of all changes that the servers have refused, as the events have reported them. */
-  readonly refusedKeys: string[] = [];
+  readonly resends: Resends;
+  readonly tabs: Tabs;
   readonly #world: World;
-  readonly #storage = memoryStorage();
-  #tab!: Tab;
+  readonly #browser: Browser;
+  /** The user works in the first one. */
+  readonly #appTabs: Tab[] = [];
+  #bareTab: Tab | undefined;
 
   constructor(
     world: World,
     edge: Edge,
-    readonly name: string,
-    readonly app: App,
-    readonly resends: Resends,
+    name: string,
+    app: App,
+    { resends, tabs }: Pick<User, "resends" | "tabs">,
   ) {
+    super(name, app);
+    this.resends = resends;
+    this.tabs = tabs;
     this.#world = world;
+    this.#browser = new Browser(world, tabs);
     this.link = new Link(world, edge, false);
   }
 
-  get isReleased(): boolean {
-    return this.app.version === "released";
+  get program(): object {
+    return this.#tab;
+  }
+
+  get editor(): Editor | undefined {
+    return this.#tab.editor;
+  }
+
+  set editor(editor: Editor | undefined) {
+    this.#tab.editor = editor;
   }
 
   get local(): Local {
@@ -115,31 +139,76 @@ export class User {
     await document?.provider.close();
   }
 
-  /** The records as the app lists them, with those that fail the schema. */
-  async list(id?: string): Promise<Card[]> {
-    const { cards } = this;
-    const listing = this.isReleased ? cards.list({ id }) : cards.list({ id, includeInvalid: true });
-    const all: Card[] = [];
-    for await (const card of listing) all.push(card);
-    return all;
-  }
-
-  async read(id: string): Promise<Card | undefined> {
-    return (await this.list(id))[0];
-  }
-
   setOnline(isOnline: boolean): void {
     this.link.state = isOnline ? "up" : "down";
     // A browser reports both.
-    if (isOnline) this.#tab.engine.retry();
+    if (isOnline) for (const { engine } of this.#allTabs) engine.retry();
     else this.link.disconnect();
   }
 
+  /** Waits in the tab without collections if there is one, so that it installs the pulls. */
+  async synced(options?: { readonly signal: AbortSignal }): Promise<void> {
+    await (this.#bareTab ?? this.#tab).local.synced(options);
+    await this.refresh();
+  }
+
+  /** Waits until each tab has what the others have stored. */
+  refresh(): Promise<void> {
+    return this.#browser.refresh();
+  }
+
+  /** Moves on to the next tab. A form stays open in its tab. */
+  async switchTab(): Promise<void> {
+    this.#appTabs.push(this.#appTabs.shift() as Tab);
+    await this.refresh();
+  }
+
   async open(): Promise<void> {
+    const { apps, bare } = this.tabs;
+    if (bare === "first") this.#bareTab = await this.#openTab();
+    while (this.#appTabs.length < apps) this.#appTabs.push(await this.#openTab());
+    if (bare === "last") this.#bareTab = await this.#openTab();
+  }
+
+  /** Closes the tab in which the user works. Call {@link reopenTab} next. */
+  async closeTab(): Promise<void> {
+    this.closeEditor();
+    await this.#tab.rows?.cleanup();
+    await this.closeDocument();
+    this.#browser.remove(this.#tab.engine);
+    await this.local.close();
+  }
+
+  async reopenTab(): Promise<void> {
+    this.#appTabs[0] = await this.#openTab();
+  }
+
+  closeEditors(): void {
+    for (const tab of this.#appTabs) {
+      tab.editor?.close();
+      tab.editor = undefined;
+    }
+  }
+
+  /** Ends the device without waiting for anything, even after a failure. */
+  async stop(): Promise<void> {
+    this.closeEditors();
+    await Promise.all(this.#allTabs.map(({ engine }) => engine.close()));
+  }
+
+  get #tab(): Tab {
+    return this.#appTabs[0] as Tab;
+  }
+
+  get #allTabs(): Tab[] {
+    return this.#appTabs.concat(this.#bareTab ?? []);
+  }
+
+  async #openTab(): Promise<Tab> {
     const { random, servers } = this.#world;
     const options = {
       ...LIMITS,
-      storage: this.#storage,
+      storage: this.#browser.storage,
       prefixes: ["a/"],
       canSignIn: true,
       resends: this.resends === "at once",
@@ -148,26 +217,10 @@ export class User {
     };
     const engine = new Engine(options, this.#platform());
     await engine.open();
-    this.#tab = { engine, local: new LocalCopy(engine, values) };
-    this.local.onEvent((event) => this.#heard(event));
-  }
-
-  async close(): Promise<void> {
-    this.closeEditor();
-    await this.#tab.rows?.cleanup();
-    await this.closeDocument();
-    await this.local.close();
-  }
-
-  closeEditor(): void {
-    this.editor?.close();
-    this.editor = undefined;
-  }
-
-  /** Ends the device without waiting for anything, even after a failure. */
-  async stop(): Promise<void> {
-    this.closeEditor();
-    await this.#tab.engine.close();
+    const local = new LocalCopy(engine, values);
+    local.onEvent((event) => this.#heard(event));
+    this.#browser.add(engine);
+    return { engine, local };
   }
 
   #heard(event: LocalEvent): void {
