@@ -5,7 +5,7 @@
  * @see SPEC.md D-9
  */
 import type { Meta } from "./meta.js";
-import { stateOf } from "./prefixes.js";
+import { classifyPrefix } from "./prefixes.js";
 
 const PAUSE_MS_FIRST = 1_000;
 const PAUSE_MS_MAX = 3_600_000;
@@ -16,7 +16,7 @@ export class LargePrefixes {
 
   /** The prefixes to try now. The call counts as an attempt if there are any. */
   due(meta: Meta, nowMs: number): string[] {
-    const large = meta.followed.filter((prefix) => stateOf(meta, prefix) === "too-large");
+    const large = meta.followed.filter((prefix) => classifyPrefix(meta, prefix) === "too-large");
     if (large.length === 0 || nowMs < this.#dueAtMs) return [];
     this.#dueAtMs = nowMs + this.#pauseMs;
     this.#pauseMs = Math.min(2 * this.#pauseMs, PAUSE_MS_MAX);

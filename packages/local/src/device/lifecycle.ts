@@ -2,7 +2,7 @@
 import { CausalContext } from "@vclock/clock";
 import { failureOf } from "./failure.js";
 import { firstMeta } from "./meta.js";
-import { bytesOf, excessOf } from "./outbox/check.js";
+import { bytesOf, findSizeError } from "./outbox/check.js";
 import { repair } from "./outbox/restore.js";
 import { separateUnsent } from "./outbox/merged.js";
 import { reject } from "./outbox/outcome.js";
@@ -20,7 +20,7 @@ export function open(delta: StateChanges, valueBytesMax: number): void {
     const [first] = group;
     if (first.amount !== undefined && first.id === undefined)
       delta.setChange(first, { id: `${delta.meta.writer}.${first.serial}` });
-    const excess = excessOf(bytesOf(group), valueBytesMax);
+    const excess = findSizeError(bytesOf(group), valueBytesMax);
     if (excess !== undefined && first.receipt === undefined)
       reject(delta, group, failureOf(excess));
   }

@@ -259,7 +259,7 @@ export function sessionOf({ clock, confirmed }: Meta): VersionVector {
 }
 
 /** The prefixes of all tabs. */
-export function wantedOf({ opened, followed }: Meta): string[] {
+export function listWantedPrefixes({ opened, followed }: Meta): string[] {
   return union(
     opened.map(({ prefix }) => prefix),
     followed,
@@ -267,9 +267,9 @@ export function wantedOf({ opened, followed }: Meta): string[] {
 }
 
 /** The prefixes to pull. */
-export function activeOf(meta: Meta): string[] {
+export function listActivePrefixes(meta: Meta): string[] {
   const refused = new Set(meta.refused.map(({ prefix }) => prefix));
-  return wantedOf(meta).filter((prefix) => !refused.has(prefix));
+  return listWantedPrefixes(meta).filter((prefix) => !refused.has(prefix));
 }
 
 /** The texts of both, each once. */

@@ -1,6 +1,6 @@
 /** Which prefixes a device copies, and the state of each. @see SPEC.md D-9 */
 import { DEVICE_PREFIXES_MAX, isWithin } from "@vclock/protocol/internal";
-import { type Meta, type Refused, wantedOf, union } from "./meta.js";
+import { type Meta, type Refused, listWantedPrefixes, union } from "./meta.js";
 import { rejectUnsent, settle } from "./outbox/outcome.js";
 import type { StateChanges, Failure } from "./state.js";
 
@@ -18,15 +18,15 @@ const DAY_MS = 86_400_000;
 /** Tabs can end without notice. So a prefix is dropped when none has had it open for this long. */
 const LEASE_MS = 7 * DAY_MS;
 
-export function stateOf({ refused, copied }: Meta, prefix: string): PrefixState {
+export function classifyPrefix({ refused, copied }: Meta, prefix: string): PrefixState {
   const state = refused.find((each) => each.prefix === prefix)?.state;
   return state ?? (copied.includes(prefix) ? "current" : "loading");
 }
 
 /** Why one of these prefixes is set aside. */
-export function faultOf(meta: Meta, prefixes: readonly string[]): Failure | undefined {
+export function explainSetAside(meta: Meta, prefixes: readonly string[]): Failure | undefined {
   for (const prefix of meta.refused.length === 0 ? [] : prefixes) {
-    const [state, name] = [stateOf(meta, prefix), JSON.stringify(prefix)];
+    const [state, name] = [classifyPrefix(meta, prefix), JSON.stringify(prefix)];
     const denied = `The user has no permission to read and watch all of ${name}`;
     if (state === "denied")
       return { code: "VC_NOT_ALLOWED", detail: "no-permission", message: denied };
@@ -65,7 +65,7 @@ export function lease(
   const followed = union(delta.meta.followed, more);
   const others = delta.meta.opened.filter(({ prefix }) => !own.includes(prefix));
   const opened = [...own.map((prefix) => ({ prefix, atMs: wallMs })), ...others];
-  while (wantedOf({ ...delta.meta, followed, opened }).length > PREFIXES_MAX) {
+  while (listWantedPrefixes({ ...delta.meta, followed, opened }).length > PREFIXES_MAX) {
     if (!mayEvict || opened.length === own.length) return false;
     opened.pop();
   }
@@ -102,7 +102,7 @@ export function refuse(delta: StateChanges, refusal: Refused): void {
   const { prefix, state } = refusal;
   const earlier = refused.find((each) => each.prefix === prefix);
   const isKnown = earlier?.state === state && !refusal.isRevoked;
-  if (isKnown || !wantedOf(delta.meta).includes(prefix)) return;
+  if (isKnown || !listWantedPrefixes(delta.meta).includes(prefix)) return;
   delta.setMeta({
     refused: [...refused.filter((each) => each !== earlier), refusal],
     copied: copied.filter((each) => each !== prefix),
@@ -115,7 +115,7 @@ export function revoke(delta: StateChanges, prefix: string, error: Failure, wall
   const wasCopied = delta.meta.copied.includes(prefix);
   const denied = { prefix, state: "denied", atMs: wallMs } as const;
   refuse(delta, denied);
-  const allowed = readableOf(delta.meta);
+  const allowed = listReadablePrefixes(delta.meta);
   const isRevoked = (key: string): boolean => key.startsWith(prefix) && !isWithin(allowed, key);
   if (!(removeData(delta, isRevoked) || wasCopied)) return;
   refuse(delta, { ...denied, isRevoked: true });
@@ -128,17 +128,17 @@ export function allow(delta: StateChanges, prefixes: readonly string[]): void {
   if (refused.length < delta.meta.refused.length) delta.setMeta({ refused });
 }
 
-function readableOf(meta: Meta): string[] {
-  return wantedOf(meta).filter((prefix) => stateOf(meta, prefix) !== "denied");
+function listReadablePrefixes(meta: Meta): string[] {
+  return listWantedPrefixes(meta).filter((prefix) => classifyPrefix(meta, prefix) !== "denied");
 }
 
 function want(
   delta: StateChanges,
   fields: Partial<Pick<Meta, "followed" | "opened" | "refused">>,
 ): void {
-  const before = wantedOf(delta.meta);
+  const before = listWantedPrefixes(delta.meta);
   delta.setMeta(fields);
-  const wanted = wantedOf(delta.meta);
+  const wanted = listWantedPrefixes(delta.meta);
   const dropped = before.filter((prefix) => !wanted.includes(prefix));
   if (dropped.length === 0) return;
   delta.setMeta({

@@ -6,7 +6,7 @@ import { type Asked, Calls } from "./outbox/calls.js";
 import { adopt } from "./outbox/restore.js";
 import { edit } from "./outbox/edit.js";
 import { StateChanges, State } from "./state.js";
-import { addMark, correctTime, lastMarkOf } from "./time.js";
+import { addMark, correctTime, findLastMark } from "./time.js";
 
 const HOUR_MS = 3_600_000;
 
@@ -72,7 +72,7 @@ it("marks have a limit, and end with a contact, even one of an earlier release",
   for (let count = 0; count < 40; count++) run((delta) => addMark(delta, now()));
   expect(state.meta.marks).toHaveLength(32);
   run((delta) => delta.setMeta({ time: { offsetMs: 0, atMs: 101 * HOUR_MS, serial: 1 } }));
-  expect(lastMarkOf(state.meta, "tab")).toBeUndefined();
+  expect(findLastMark(state.meta, "tab")).toBeUndefined();
   sync();
   expect(state.meta.marks).toEqual([]);
 });

@@ -32,7 +32,7 @@ export function correctTime(delta: StateChanges, reading: Reading): void {
   const { clock, nowMs, wallMs } = reading;
   const offsetMs = offsetAfter(delta.meta, reading);
   const time = { offsetMs, atMs: wallMs + offsetMs, serial, clock, nowMs };
-  correctChanges(delta, contactOf(time));
+  correctChanges(delta, buildContact(time));
   delta.setMeta(marks.length > 0 ? { time, marks: [] } : { time });
   // Until the first reading, the TTLs of the cut were timed by the device's clock, too.
   for (const key of last === undefined && offsetMs !== 0 ? delta.keys() : []) {
@@ -58,10 +58,10 @@ function correctChanges(delta: StateChanges, contact: Contact): void {
     else events.push({ serial: change.serial, moment, change });
   }
   // The sort is stable, so a mark comes after the change whose serial it has.
-  for (const mark of marksOf(delta.meta)) events.push({ serial: mark.serial, moment: mark });
+  for (const mark of listMarks(delta.meta)) events.push({ serial: mark.serial, moment: mark });
   events.sort(bySerial);
   const moments = events.map(({ moment }) => moment);
-  const estimates = estimate(last && contactOf(last), moments, contact);
+  const estimates = estimate(last && buildContact(last), moments, contact);
   for (const [at, { change }] of events.entries())
     if (change !== undefined) retime(delta, change, estimates[at] as Estimate);
 }
@@ -75,27 +75,27 @@ function retime(delta: StateChanges, change: Change, { earlyMs, lateMs }: Estima
     delta.setChange(change, { atMs, expiresAtMs });
 }
 
-function contactOf(time: Time): Contact & Time {
+function buildContact(time: Time): Contact & Time {
   return { ...time, wallMs: time.atMs - time.offsetMs };
 }
 
 /** The marks since the last contact. Earlier releases do not remove the older ones. */
-function marksOf({ marks = [], time }: Meta): Mark[] {
+function listMarks({ marks = [], time }: Meta): Mark[] {
   return marks.filter(({ contactMs }) => contactMs === (time?.atMs ?? 0));
 }
 
 export function addMark(delta: StateChanges, now: Moment): void {
   const { serial, time } = delta.meta;
-  const marks = [...marksOf(delta.meta), { ...now, serial, contactMs: time?.atMs ?? 0 }];
+  const marks = [...listMarks(delta.meta), { ...now, serial, contactMs: time?.atMs ?? 0 }];
   // Fewer marks only widen the bounds. Those near a contact say the most.
   if (marks.length > MARKS_MAX) marks.splice(MARKS_MAX / 2, 1);
   delta.setMeta({ marks });
 }
 
 /** The last mark or contact that has this monotonic clock. */
-export function lastMarkOf(meta: Meta, clock: string): Omit<Mark, "contactMs"> | undefined {
-  const contacts = meta.time ? [contactOf(meta.time)] : [];
-  return [...contacts, ...marksOf(meta)].reverse().find((each) => each.clock === clock);
+export function findLastMark(meta: Meta, clock: string): Omit<Mark, "contactMs"> | undefined {
+  const contacts = meta.time ? [buildContact(meta.time)] : [];
+  return [...contacts, ...listMarks(meta)].reverse().find((each) => each.clock === clock);
 }
 
 /** The moment of a change whose time is not corrected yet. */

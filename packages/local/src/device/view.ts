@@ -24,8 +24,8 @@ export function versionsOf(meta: Meta, row: Row, nowMs: number): readonly Stored
       const isShown = dot !== undefined && versions.some((each) => dotsEqual(each.dot, dot));
       if (value !== undefined && !isShown) versions.push({ ...own, value });
     } else {
-      const counter = versions.find((each) => integerOf(each.value) !== undefined);
-      const sum = (counter === undefined ? 0 : (integerOf(counter.value) as number)) + amount;
+      const counter = versions.find((each) => readInteger(each.value) !== undefined);
+      const sum = (counter === undefined ? 0 : (readInteger(counter.value) as number)) + amount;
       versions = versions.filter((each) => each !== counter);
       const total = { tag: ValueTag.msgpack, bytes: packValue(sum) };
       versions.push({ ...own, value: total, expiresAtMs: (counter ?? own).expiresAtMs });
@@ -67,7 +67,7 @@ export function contextOf(meta: Meta, key: string, row: Row, nowMs: number): Cau
   // A version that the device hides as expired may be live after a clock jump, so the context must
   // not cover it.
   const isWhole = isWithin(meta.copied, key) && shown.length === row.versions.length;
-  const cut = isWhole ? cutOf(meta) : VersionVector.empty.with(meta.node, meta.serial);
+  const cut = isWhole ? extendClock(meta) : VersionVector.empty.with(meta.node, meta.serial);
   // The workers of a site can show a key newer than the clock that all of them have.
   const isInCut = shown.every(({ dot, parts }) => !parts && cut.covers(dot));
   return CausalContext.of(cut, isInCut ? undefined : shown.flatMap(dotsOf));
@@ -76,7 +76,7 @@ export function contextOf(meta: Meta, key: string, row: Row, nowMs: number): Cau
 const cuts = new WeakMap<Meta, VersionVector>();
 
 /** The clock of the cut, with all local dots. A listing needs it for each key. */
-function cutOf(meta: Meta): VersionVector {
+function extendClock(meta: Meta): VersionVector {
   const cut = cuts.get(meta) ?? meta.clock.with(meta.node, meta.serial);
   cuts.set(meta, cut);
   return cut;
@@ -113,7 +113,7 @@ export function withRealDots(meta: Meta, row: Row, { context }: Change): CausalC
 }
 
 /** `undefined` unless a counter can have this value. */
-export function integerOf({ tag, bytes }: Value): number | undefined {
+export function readInteger({ tag, bytes }: Value): number | undefined {
   // Any other first byte starts a string, an array, a map, or something that is not a number.
   const [first = 0xc0] = bytes;
   const isNumber = first < 0x80 || first >= 0xe0 || (first >= 0xca && first <= 0xd3);

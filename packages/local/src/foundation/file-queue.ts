@@ -1,9 +1,9 @@
 /** Offers the steps of `device/files` to the layer of files. */
 import { isWithin } from "@vclock/protocol/internal";
 import { affectsCache, contentName, mayKeep, NEW_FILE_MS } from "../device/files/keeping.js";
-import { add, discard, jobOf, type PendingJob, pendingOf, retry } from "../device/files/jobs.js";
-import { checksOf } from "../device/files/tasks.js";
-import { type Meta, wantedOf } from "../device/meta.js";
+import { add, discard, jobOf, type PendingJob, listJobs, retry } from "../device/files/jobs.js";
+import { listChecks } from "../device/files/tasks.js";
+import { type Meta, listWantedPrefixes } from "../device/meta.js";
 import { movedKey } from "../rules/guest.js";
 import { subjectOf } from "../device/owner.js";
 import { StateChanges } from "../device/state.js";
@@ -41,7 +41,7 @@ export class DeviceFileQueue implements FileQueue {
   }
 
   get isChecking(): boolean {
-    return checksOf(this.#engine.state.meta).length > 0;
+    return listChecks(this.#engine.state.meta).length > 0;
   }
 
   nameOf(file: FileJob["file"]): string {
@@ -59,11 +59,11 @@ export class DeviceFileQueue implements FileQueue {
   }
 
   pending(): readonly PendingJob[] {
-    return pendingOf(new StateChanges(this.#engine.state));
+    return listJobs(new StateChanges(this.#engine.state));
   }
 
   isFollowed(key: string): boolean {
-    return isWithin(wantedOf(this.#engine.state.meta), key);
+    return isWithin(listWantedPrefixes(this.#engine.state.meta), key);
   }
 
   mayKeep(key: string): boolean {

@@ -4,8 +4,8 @@ import { failureOf } from "../device/failure.js";
 import { jobOf } from "../device/files/jobs.js";
 import { tasksToStart } from "../device/files/overlap.js";
 import { Schedule } from "../device/files/schedule.js";
-import { sweepLeftMs, sweepsOf } from "../device/files/sweeps.js";
-import { finish, progressed, releasing, tasksOf } from "../device/files/tasks.js";
+import { sweepLeftMs, listSweeps } from "../device/files/sweeps.js";
+import { finish, progressed, releasing, listTasks } from "../device/files/tasks.js";
 import { endTurn, renewTurn, takeTurn, TURN_MS, turnLeftMs } from "../device/files/turn.js";
 import { idFrom } from "../device/machine/core.js";
 import type { Now } from "../device/machine/io.js";
@@ -72,7 +72,7 @@ export class DeviceFileWorker implements FileWorker {
 
   #tasks(delta: StateChanges): FileTask[] {
     const isOutboxAtQuota = this.#engine.monitor.status.error?.detail === "quota";
-    return tasksOf(delta, this.#now.wallMs, isOutboxAtQuota);
+    return listTasks(delta, this.#now.wallMs, isOutboxAtQuota);
   }
 
   #waitMs(): number {
@@ -81,7 +81,7 @@ export class DeviceFileWorker implements FileWorker {
     const tasks = this.#tasks(new StateChanges(state)).map(
       (task) => this.#schedule.dueAtMs(task) - nowMs,
     );
-    const sweeps = sweepsOf(state.meta).map((sweep) => sweepLeftMs(state.meta, sweep, wallMs));
+    const sweeps = listSweeps(state.meta).map((sweep) => sweepLeftMs(state.meta, sweep, wallMs));
     const nextMs = Math.min(...tasks, ...sweeps.filter((leftMs) => leftMs > 0));
     return Math.max(nextMs, turnLeftMs(state.meta, this.#tab, wallMs));
   }

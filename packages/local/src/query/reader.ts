@@ -125,10 +125,10 @@ export class Reader {
     const pace = pacer(SLICE_MS);
     for (const pair of rows) {
       if (slice.push(this.#read<T>(pair, moment)) < SLICE_KEYS) continue;
-      yield allOf(slice.splice(0));
+      yield awaitAll(slice.splice(0));
       await pace();
     }
-    yield allOf(slice);
+    yield awaitAll(slice);
   }
 
   /** The entries of a range as they are at the call, in slices. */
@@ -192,7 +192,7 @@ export class Reader {
 }
 
 /** Without a schema there are no promises, and making one for each item would be slow. */
-function allOf<Item extends object>(items: (Item | Promise<Item>)[]): Item[] | Promise<Item[]> {
+function awaitAll<Item extends object>(items: (Item | Promise<Item>)[]): Item[] | Promise<Item[]> {
   const isReady = items.every((item) => !("then" in item));
   return isReady ? (items as Item[]) : Promise.all(items as Promise<Item>[]);
 }

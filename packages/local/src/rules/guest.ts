@@ -7,7 +7,7 @@
 import { CausalContext, type Dot } from "@vclock/clock";
 import { KEY_BYTES_MAX, packValue, utf8Length, type Value } from "@vclock/protocol";
 import { isPlainObject, unpacked } from "@vclock/protocol/internal";
-import { localDot, type Meta, union, wantedOf } from "../device/meta.js";
+import { localDot, type Meta, union, listWantedPrefixes } from "../device/meta.js";
 import { unfollow } from "../device/prefixes.js";
 import {
   bySerial,
@@ -189,7 +189,7 @@ function movePrefixes(delta: StateChanges, moves: Moves): void {
   // The device must rescue the moved records, even before the app opens their collection.
   if (moved.some((prefix, at) => prefix !== collections[at]))
     delta.setMeta<RecordsMeta>({ collections: union(moved, []) });
-  for (const prefix of wantedOf(delta.meta)) {
+  for (const prefix of listWantedPrefixes(delta.meta)) {
     const target = movedKey(moves, prefix);
     if (target === prefix) continue;
     const wasFollowed = delta.meta.followed.includes(prefix);

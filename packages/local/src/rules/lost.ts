@@ -57,7 +57,8 @@ export function listLost(delta: StateChanges): LostOfKey[] {
   const needOf = needFinder(delta);
   const listed = (key: string, lost: LostMembership): LostOfKey[] => {
     if (lost.isReplaced && delta.row(key).changes.length > 0) return [];
-    // An app that discards all that is listed must not end the wait for a removal.
+    // A lost removal of Bob is not listed. An app that discards all lost versions would end the
+    // hold, and Bob could read the user's next changes.
     if (lost.isWithdrawn || isRemoval(delta.meta, { key, value: lost.version.value })) return [];
     if (isMembership(key)) return [{ ...lost, key, isOwn: false }];
     if (!lost.isSpare) return [{ ...lost, key, isOwn: isOwnLoss(delta.meta, lost) }];

@@ -13,10 +13,10 @@ export function checksumOf(bytes: Uint8Array): Checksum {
   const view = viewOf(bytes);
   const end = bytes.length - (bytes.length % WORD_BYTES);
   let parity = wordAt(bytes, end);
-  let sum = (bytes.length + hashOf(parity, end)) | 0;
+  let sum = (bytes.length + hashWord(parity, end)) | 0;
   for (let at = 0; at < end; at += WORD_BYTES) {
     const word = view.getInt32(at, true);
-    sum = (sum + hashOf(word, at)) | 0;
+    sum = (sum + hashWord(word, at)) | 0;
     parity ^= word;
   }
   return [sum, parity];
@@ -33,7 +33,7 @@ export function verified(bytes: Uint8Array, [sum, parity]: Checksum): Uint8Array
   const candidates: number[] = [];
   for (let at = 0; at < bytes.length; at += WORD_BYTES) {
     const word = wordAt(bytes, at);
-    const sumIfFlipped = (actualSum - hashOf(word, at) + hashOf(word ^ flipped, at)) | 0;
+    const sumIfFlipped = (actualSum - hashWord(word, at) + hashWord(word ^ flipped, at)) | 0;
     if (sumIfFlipped === sum) candidates.push(at + Math.floor(bit / 8));
   }
   const [at = Infinity] = candidates;
@@ -55,7 +55,7 @@ function wordAt(bytes: Uint8Array, at: number): number {
 }
 
 /** Each step can be undone, so two words at one offset never have the same hash. */
-function hashOf(word: number, offset: number): number {
+function hashWord(word: number, offset: number): number {
   let hash = word ^ Math.imul(offset + 1, 0x9e3779b1);
   hash = Math.imul(hash ^ (hash >>> 16), 0x85ebca6b);
   hash = Math.imul(hash ^ (hash >>> 13), 0xc2b2ae35);

@@ -61,8 +61,8 @@ export function stateIn({ meta, rows, others = [], pages }: Entry): State {
 export async function encodeEntry(entry: Entry, before: Meta, packer: Packer): Promise<Uint8Array> {
   return wrap({
     head: encodeHead(entry, entry.others ? undefined : before),
-    rows: await sectionsOf(entry.rows, packer),
-    others: entry.others && (await sectionsOf(entry.others, packer)),
+    rows: await packSections(entry.rows, packer),
+    others: entry.others && (await packSections(entry.others, packer)),
     pages: entry.pages?.map(([first, { bytes }]) => [first, bytes]),
   });
 }
@@ -104,7 +104,7 @@ export function withLosses(entry: Decoded, later: readonly Entry[]): Decoded {
 }
 
 /** Starts a page for each atomic group, so that damage to one change leaves the others. */
-async function sectionsOf(rows: readonly Pair<Row>[], packer: Packer): Promise<Section[]> {
+async function packSections(rows: readonly Pair<Row>[], packer: Packer): Promise<Section[]> {
   const groupAt = (at: number): number | undefined => rows[at]?.[1].changes.at(-1)?.group[0];
   const sections: Section[] = [];
   for (let start = 0; start < rows.length;) {

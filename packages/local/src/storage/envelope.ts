@@ -86,17 +86,17 @@ export function wrap({ head, rows, others, pages = [] }: Contents<Section>): Uin
   body.addList("rows", rows);
   if (others !== undefined) {
     body.addList("others", others);
-    body.add(packValue("pages"), startOf(ARRAY_32, pages.length));
+    body.add(packValue("pages"), encodeStart(ARRAY_32, pages.length));
     for (const [firstKey, bytes] of pages) {
-      body.add(Uint8Array.of(PAIR), packValue(firstKey), startOf(BIN_32, bytes.length));
+      body.add(Uint8Array.of(PAIR), packValue(firstKey), encodeStart(BIN_32, bytes.length));
       body.addSection(Field.pages, { bytes, loss: Loss.versions }, firstKey);
     }
-    body.add(packValue("spare"), startOf(BIN_32, headFields.bytes.length));
+    body.add(packValue("spare"), encodeStart(BIN_32, headFields.bytes.length));
     body.addSection(Field.spare, headFields);
   }
   const index = packValue(JSON.stringify(body.index));
   const label = join([index.length, ...checksumOf(index)].map(bigEndian));
-  const start = startOf(BIN_32, LABEL_BYTES + index.length);
+  const start = encodeStart(BIN_32, LABEL_BYTES + index.length);
   const map = Uint8Array.of(FIXMAP + HEAD_FIELDS + (others === undefined ? 3 : 6));
   const front = [packValue("front"), start, label, index];
   const back = [packValue("back"), start, index, label];
@@ -162,15 +162,15 @@ class Body {
   }
 
   addList(name: "rows" | "others", sections: readonly Section[]): void {
-    this.add(packValue(name), startOf(ARRAY_32, sections.length));
+    this.add(packValue(name), encodeStart(ARRAY_32, sections.length));
     for (const section of sections) {
-      this.add(startOf(BIN_32, section.bytes.length));
+      this.add(encodeStart(BIN_32, section.bytes.length));
       this.addSection(Field[name], section);
     }
   }
 }
 
-function startOf(type: number, length: number): Uint8Array {
+function encodeStart(type: number, length: number): Uint8Array {
   return Uint8Array.of(type, length >>> 24, length >>> 16, length >>> 8, length);
 }
 

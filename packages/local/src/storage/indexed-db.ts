@@ -55,7 +55,7 @@ export function indexedDbStorage(name: string, onRemoved: () => void): DeviceSto
     try {
       // A browser can close the connection without an event.
       store = await begin().catch<IDBObjectStore>(() => close().then(begin));
-      if (mode === "readwrite") end = endOf(store.transaction);
+      if (mode === "readwrite") end = awaitTransaction(store.transaction);
       return (await Promise.all([work(store), end]))[0];
     } catch (error) {
       if (store !== undefined) abort(store);
@@ -129,7 +129,7 @@ export function indexedDbStorage(name: string, onRemoved: () => void): DeviceSto
     return entries;
   };
   return {
-    last: () => transact(lastOf, "readonly"),
+    last: () => transact(readLastPosition, "readonly"),
     read: async (after) => (await readUnlessLost(after, Infinity)) ?? salvage(after),
     async append(entry) {
       const isWritten = await append(entry);
@@ -161,7 +161,7 @@ export function resultOf<T>(request: IDBRequest<T>): Promise<T> {
 }
 
 /** A full disk shows only here: the requests succeed, and then the transaction is aborted. */
-function endOf(transaction: IDBTransaction): Promise<void> {
+function awaitTransaction(transaction: IDBTransaction): Promise<void> {
   return new Promise((resolve, reject) => {
     transaction.addEventListener("complete", () => resolve());
     transaction.addEventListener("abort", () =>
@@ -183,7 +183,7 @@ function positions(after: number, last = Infinity): IDBKeyRange {
   return IDBKeyRange.bound(after, last, true);
 }
 
-async function lastOf(store: IDBObjectStore): Promise<number> {
+async function readLastPosition(store: IDBObjectStore): Promise<number> {
   return (
     ((await resultOf(store.openKeyCursor(positions(0), "prev")))?.key as number | undefined) ?? 0
   );

@@ -43,13 +43,13 @@ export class Packer {
    * @param keepsRows saves decoding them, if they are read soon
    */
   async pack(rows: readonly Pair<Row>[], keepsRows = false): Promise<Pair<LazyPage>[]> {
-    const total = rows.reduce((sum, [, row]) => sum + weightOf(row), 0);
+    const total = rows.reduce((sum, [, row]) => sum + weighRow(row), 0);
     const share = total / Math.ceil(total / PAGE_WEIGHT);
     const pages: Pair<LazyPage>[] = [];
     for (let end = 0; end < rows.length;) {
       const start = end;
       for (let weight = 0; weight < share && end < rows.length;)
-        weight += weightOf((rows[end++] as Pair<Row>)[1]);
+        weight += weighRow((rows[end++] as Pair<Row>)[1]);
       const pairs = rows.slice(start, end);
       pages.push([
         (rows[start] as Pair<Row>)[0],
@@ -107,6 +107,6 @@ export class Packer {
   }
 }
 
-function weightOf({ versions }: Row): number {
+function weighRow({ versions }: Row): number {
   return versions.reduce((sum, { value }) => sum + value.bytes.length, ROW_WEIGHT);
 }

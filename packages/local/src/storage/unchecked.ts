@@ -39,7 +39,7 @@ export async function decodeUnchecked(
   checkFormat(stored);
   // With `front` or `back`, the entry has checksums, but both of its indexes are damaged.
   if (!Array.isArray(stored.rows) || "front" in stored || "back" in stored)
-    return { ...headAfter(before), rows: [], loss: Loss.members, condition: conditionOf(bytes) };
+    return { ...headAfter(before), rows: [], loss: Loss.members, condition: classifyBytes(bytes) };
 
   const head = attempt(() => decodeHead(stored, before.meta), isHead);
   let loss: Loss = head ? Loss.nothing : Loss.changes;
@@ -47,7 +47,7 @@ export async function decodeUnchecked(
     const lists: Pair<Row>[][] = [];
     for (const item of Array.isArray(items) ? items : [items]) {
       const rows = attempt(
-        () => rowsOf(item as Item, stored.format),
+        () => decodeRows(item as Item, stored.format),
         (all) => all.every(isRow),
       );
       if (rows === undefined) loss = Loss.members;
@@ -89,7 +89,7 @@ function withoutPages(bytes: Uint8Array): unknown {
   return undefined;
 }
 
-function conditionOf(bytes: Uint8Array): Decoded["condition"] {
+function classifyBytes(bytes: Uint8Array): Decoded["condition"] {
   if (bytes.length === 0) return "missing";
   const hasName = ["position", "confirmed"].some((name) => indexOfName(bytes, name, 0) >= 0);
   return hasName ? "worn" : "foreign";
@@ -102,7 +102,7 @@ function indexOfName(bytes: Uint8Array, name: string, from: number): number {
   return -1;
 }
 
-function rowsOf(item: Item, format: number): Pair<Row>[] {
+function decodeRows(item: Item, format: number): Pair<Row>[] {
   if (format === FORMAT) return unpackRows(item as Uint8Array);
   const rows = (Array.isArray(item) ? [item] : unpackViews(item as Uint8Array)) as Pair<Row>[];
   return rows.map(([key, row]) => [key, rowOf(row)]);

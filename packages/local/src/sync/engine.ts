@@ -184,7 +184,7 @@ export class Engine {
     this.#runner?.input({ type: "cancel", id });
     this.#reconcile();
     if (failure === undefined) return;
-    if (failure !== "aborted") throw this.database.outdated ?? errorOf(failure);
+    if (failure !== "aborted") throw this.database.outdated ?? buildSyncedError(failure);
     if (this.#closed.signal.aborted) throw new ClosedError("The local copy is closed");
     throw new AbortedError("The caller aborted the wait", { cause: given?.reason });
   }
@@ -370,7 +370,7 @@ export class Engine {
 }
 
 /** The error for a call of `synced` that could never succeed. */
-function errorOf({ detail, message }: Failure): Error {
+function buildSyncedError({ detail, message }: Failure): Error {
   if (detail === "no-permission" || detail === "not-signed-in")
     return new NotAllowedError(message, { detail });
   return detail === "device-full"

@@ -9,7 +9,7 @@ import type { SyncStatus } from "../device/machine/io.js";
 import { findFirstHold } from "../device/outbox/holds.js";
 import type { Meta } from "../device/meta.js";
 import { ANONYMOUS } from "../device/owner.js";
-import { faultOf, type PrefixState, stateOf } from "../device/prefixes.js";
+import { explainSetAside, type PrefixState, classifyPrefix } from "../device/prefixes.js";
 import type { Failure, Row, State } from "../device/state.js";
 import { rejectedChange } from "../query/set-aside.js";
 
@@ -69,14 +69,14 @@ export class Monitor {
     this.#reportLosses(meta, prefixes);
     this.#syncStatus = syncStatus;
     this.#meta = meta;
-    const states = new Map(prefixes.map((prefix) => [prefix, stateOf(meta, prefix)]));
+    const states = new Map(prefixes.map((prefix) => [prefix, classifyPrefix(meta, prefix)]));
     const isSame = isEqual([...states], [...this.prefixes]);
     if (!isSame) this.prefixes = states;
     const syncedAt = meta.syncedAtMs === undefined ? undefined : new Date(meta.syncedAtMs);
     const error =
       syncStatus.error ??
       findFirstHold(state) ??
-      faultOf(
+      explainSetAside(
         meta,
         prefixes.filter((each) => !meta.followed.includes(each)),
       );

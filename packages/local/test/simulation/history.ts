@@ -12,7 +12,7 @@ import {
 } from "@vclock/protocol";
 import { incrementIn, isWrite, RESERVED_MESSAGE } from "@vclock/protocol/internal";
 import { Violation } from "@vclock/simulation";
-import { integerOf } from "../../src/device/view.js";
+import { readInteger } from "../../src/device/view.js";
 
 export const KEYS: readonly string[] = ["a/1", "a/2", "a/3", "b/1", "b/2"];
 /** No user may write it. */
@@ -117,7 +117,7 @@ export class History {
     for (const [key, versions] of keys) {
       for (const { dot, value, user } of versions) {
         const made = this.madeOf(value);
-        if (COUNTERS.includes(key)) total += integerOf(value) ?? 0;
+        if (COUNTERS.includes(key)) total += readInteger(value) ?? 0;
         else if (made?.key !== key) fail("thin air", `${key} has a value that no user wrote`);
         else if ((user ?? made.user) !== made.user)
           fail("author", `${made.name} is stored as ${user}'s`);

@@ -25,6 +25,14 @@ const RATE_SHARES = { reads: 0.2, writes: 0.2, watches: 0.1 };
  */
 const BURSTS_MS = { reads: 6_000, writes: 3_000 };
 
+/**
+ * Its states:
+ *
+ * - **Closed:** no queue has a request, and there is no connection.
+ * - **Working:** a queue has a request, so the connector runs, and each queue sends what it can.
+ * - **Lingering:** the queues are empty since `#idleSinceMs`. The connection stays for `IDLE_MS`,
+ *   in case another request follows. The input `prepare` starts that time again, and connects.
+ */
 export class ChannelMachine {
   readonly #core: Core;
   readonly #connector: Connector;

@@ -53,6 +53,17 @@ interface Unfinished {
   readonly transmission: Transmission<ChannelReply>;
 }
 
+/**
+ * Each request is in one of these states:
+ *
+ * - **Waiting:** it is only in `#waiting`, until there is a connection with room for it. It returns
+ *   here after a disconnect, or an error that another server or a new token may not have.
+ * - **In flight:** it is in `#inFlight` too.
+ * - **Unfinished:** it waits again, and a server has some of its pieces (`#unfinished`). No other
+ *   long write starts meanwhile.
+ * - **Cancelled:** it is only in `#inFlight`. Its reply is ignored, but writes of its key wait.
+ * - **Settled:** it has its reply or its final error, and is in neither.
+ */
 export class RequestQueue {
   readonly #core: Core;
   readonly #connector: Connector;
@@ -89,7 +100,7 @@ export class RequestQueue {
       ...flags,
       faults: 0,
       errors: 0,
-      bytes: bytesOf(submitted.request),
+      bytes: countValueBytes(submitted.request),
     };
     if (this.#waiting.size < REQUESTS_MAX) this.#waiting.set(id, waiting);
     else this.#listener.settled({ id, outcome: { failure: TOO_MANY } });
@@ -195,7 +206,7 @@ export class RequestQueue {
     const timeoutMs = this.#core.config.timeoutMs + waitMs;
     const frame = encodeRequest({ ...request, id, timeoutMs });
     if (request.type === "read" || request.type === "changes") {
-      const replyBytes = bytesOf(request);
+      const replyBytes = countValueBytes(request);
       return { id, frame, reply: `${request.type}Reply`, isLong: false, waitMs, replyBytes };
     }
     const isLong = this.#transmitter.needsPieces(connection, frame);
@@ -254,7 +265,7 @@ function fitted(request: ChannelRequest, bytesMax: number): ChannelRequest {
 }
 
 /** How many bytes of values a request or its reply has, as far as that is known. */
-function bytesOf(request: ChannelRequest): number {
+function countValueBytes(request: ChannelRequest): number {
   if (request.type === "update") return request.value.bytes.length;
   return request.type === "read" ? (request.slice?.length ?? 0) : 0;
 }

@@ -4,7 +4,7 @@ import { expect, it } from "vitest";
 import { RULES } from "../../rules/index.js";
 import { firstMeta } from "../meta.js";
 import { StateChanges, State, type StoredVersion } from "../state.js";
-import { safeOf } from "./compare.js";
+import { findSafeDots } from "./compare.js";
 import { Pull } from "./pull.js";
 
 it("a version after a lost receipt does not prove that earlier dots survived a rollback", () => {
@@ -21,9 +21,9 @@ it("a version after a lost receipt does not prove that earlier dots survived a r
     delta.setRow(`a/${counter}`, { versions: [{ dot: { node, counter }, value }] });
   state.apply(delta);
   const pull = new Pull({ state }, ["a/"]);
-  expect(safeOf(delta, pull, true).get(node)).toBe(8);
+  expect(findSafeDots(delta, pull, true).get(node)).toBe(8);
   pull.lacksWitness = true;
-  expect(safeOf(delta, pull, true).get(node)).toBe(3);
+  expect(findSafeDots(delta, pull, true).get(node)).toBe(3);
 });
 
 it.each([
@@ -43,5 +43,5 @@ it.each([
   const pull = new Pull({ state }, ["a/"]);
   for (const [key, counters] of Object.entries(fresh))
     pull.overlay.rows.set(key, counters.map(versionAt));
-  expect(safeOf(delta, pull, true).get(node)).toBe(last);
+  expect(findSafeDots(delta, pull, true).get(node)).toBe(last);
 });

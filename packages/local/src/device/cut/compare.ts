@@ -98,7 +98,7 @@ export function returned(
 }
 
 /** The dots of the old cut that mean the same in the new one. */
-export function safeOf(delta: StateChanges, pull: Pull, isReused: boolean): VersionVector {
+export function findSafeDots(delta: StateChanges, pull: Pull, isReused: boolean): VersionVector {
   const had = delta.meta.seen.merge(delta.meta.confirmed);
   const common = pull.since.meet(had);
   // A server that lacks dots of its own id issues them again.

@@ -5,14 +5,14 @@ import { isWithin } from "@vclock/protocol/internal";
 import { assert } from "../assert.js";
 import { resendFiles } from "../files/uploaded.js";
 import type { Pair } from "../key-order.js";
-import { activeOf, timeOf } from "../meta.js";
+import { listActivePrefixes, timeOf } from "../meta.js";
 import { noticeRestore, type RestoreEvidence } from "../outbox/restore.js";
 import { edit } from "../outbox/edit.js";
 import { confirm, settle } from "../outbox/outcome.js";
 import { endLeases } from "../prefixes.js";
 import type { Row, StoredVersion, StateChanges } from "../state.js";
 import { correctTime, type Reading } from "../time.js";
-import { compare, isIn, isSameVersion, safeOf } from "./compare.js";
+import { compare, isIn, isSameVersion, findSafeDots } from "./compare.js";
 import { forgetFound, fork, reset } from "./lost.js";
 import type { Pull } from "./pull.js";
 
@@ -42,7 +42,7 @@ export function install(
   options: InstallOptions,
 ): "done" | "stale" | "unfit" {
   const before = delta.meta;
-  pull.narrow(activeOf(before));
+  pull.narrow(listActivePrefixes(before));
   if (pull.isStale(before) || !pull.isComplete || pull.prefixes.length === 0) return "stale";
   const [clock, nowMs] = [pull.since, timeOf(before, options.wallMs)];
   assert(
@@ -58,11 +58,11 @@ export function install(
 
   if (isReset) {
     // If one node was rolled back, the others may have been too, and have caught up since.
-    const safe = safeOf(delta, pull, isReused || pull.reusing.size > 0);
+    const safe = findSafeDots(delta, pull, isReused || pull.reusing.size > 0);
     loseSetAside(pull, safe);
     reset(delta, pull.overlay.rows, safe, nowMs);
   } else if (!clock.dominates(before.clock) || pull.reusing.size > 0)
-    fork(delta, safeOf(delta, pull, false));
+    fork(delta, findSafeDots(delta, pull, false));
   delta.setMeta({
     clock,
     seen: isReset || options.isFinal ? clock : before.seen.merge(clock),

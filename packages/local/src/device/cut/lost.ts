@@ -92,7 +92,10 @@ export function findLost(
   return lost;
 }
 
-/** A lost version leaves the list when the cut has its value again. Its dot proves nothing. */
+/**
+ * A lost version leaves the list when the cut has its value again. Dots are not compared, because
+ * a restored server can give the same dot to another value.
+ */
 export function forgetFound(delta: StateChanges, key: string): void {
   // An equal role need not be the lost one, so the rules decide about access keys.
   if (delta.rules.classifyKey(key).isAccessKey) return;

@@ -93,7 +93,7 @@ export function moveJobs(delta: StateChanges, keys: ReadonlyMap<string, string>)
 }
 
 function append(delta: StateChanges, job: Omit<FileJob, "serial" | "after">): void {
-  delta.setMeta({ files: [...delta.meta.files, { ...job, ...placeOf(delta, job.file) }] });
+  delta.setMeta({ files: [...delta.meta.files, { ...job, ...placeJob(delta, job.file) }] });
 }
 
 /**
@@ -106,7 +106,7 @@ export function adoptJobs(delta: StateChanges, former: Meta): void {
 
 export function retry(delta: StateChanges, file: FileRef): void {
   const fresh = { error: undefined, isFailed: undefined, isBarred: undefined };
-  if (hasFailed(delta, file)) setJob(delta, file, { ...fresh, ...placeOf(delta, file) });
+  if (hasFailed(delta, file)) setJob(delta, file, { ...fresh, ...placeJob(delta, file) });
 }
 
 /** Forgets a failed job. A sweep deletes what an upload has sent. @returns whether it had failed */
@@ -124,11 +124,11 @@ export function barUploads(delta: StateChanges, isMeant: (job: FileJob) => boole
 }
 
 function hasFailed(delta: StateChanges, { key }: FileRef): boolean {
-  return pendingOf(delta).some(({ file, isFailed }) => isFailed && file.key === key);
+  return listJobs(delta).some(({ file, isFailed }) => isFailed && file.key === key);
 }
 
 /** The position of a new job in the order of the device's changes. */
-function placeOf(delta: StateChanges, file: FileRef): Pick<FileJob, "serial" | "after"> {
+function placeJob(delta: StateChanges, file: FileRef): Pick<FileJob, "serial" | "after"> {
   const tag = tagOf(file.key);
   const changes = [...delta.list("changes"), ...delta.list("rejected")];
   const members = changes.filter(
@@ -149,7 +149,7 @@ export function learnOwner(delta: StateChanges): void {
   for (const job of files) if (isVaguer(job.owner)) setJob(delta, job.file, { owner });
 }
 
-export function pendingOf(delta: StateChanges): PendingJob[] {
+export function listJobs(delta: StateChanges): PendingJob[] {
   if (delta.meta.files.length === 0) return [];
   const barred = barredUploads(delta);
   return delta.meta.files.map((job) => {

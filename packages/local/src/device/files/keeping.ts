@@ -1,5 +1,5 @@
 /** Which files a device may have the content of. */
-import { type FileJob, type Meta, wantedOf } from "../meta.js";
+import { type FileJob, type Meta, listWantedPrefixes } from "../meta.js";
 import type { State } from "../state.js";
 import { jobOf } from "./jobs.js";
 
@@ -45,5 +45,5 @@ function hasHome({ meta, rules }: State, key: string): boolean {
   const isRevoked = (prefix: string): boolean =>
     meta.refused.some((each) => each.prefix === prefix && each.isRevoked);
   const overlaps = (prefix: string): boolean => home.startsWith(prefix) || prefix.startsWith(home);
-  return wantedOf(meta).some((prefix) => overlaps(prefix) && !isRevoked(prefix));
+  return listWantedPrefixes(meta).some((prefix) => overlaps(prefix) && !isRevoked(prefix));
 }

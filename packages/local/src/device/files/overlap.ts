@@ -11,7 +11,7 @@ const UPLOADS_MAX = 32;
 export const SMALL_BYTES: number = 256 * 1024;
 
 /**
- * @param due in the order of `tasksOf`
+ * @param due in the order of `listTasks`
  * @param mayOverlap `false` after a failure, so that one task finds out whether the cause is gone
  * @returns the tasks to start beside the running ones
  */

@@ -13,7 +13,7 @@ const DAY_MS = 86_400_000;
 const PAUSES_MS = [0, 60_000, DAY_MS, 7 * DAY_MS];
 const SWEEPS_MAX = 200;
 
-export function sweepsOf({ fileSweeps = [] }: Meta): readonly FileSweep[] {
+export function listSweeps({ fileSweeps = [] }: Meta): readonly FileSweep[] {
   return fileSweeps;
 }
 
@@ -36,7 +36,7 @@ export function startSweeps(
 
 /** Replaces the file's sweep. After the last round, it only removes it. */
 export function planSweep(delta: StateChanges, sweep: FileSweep): void {
-  const sweeps = sweepsOf(delta.meta).filter(({ file }) => file.key !== sweep.file.key);
+  const sweeps = listSweeps(delta.meta).filter(({ file }) => file.key !== sweep.file.key);
   if (sweep.round < PAUSES_MS.length) sweeps.push(sweep);
   delta.setMeta({ fileSweeps: sweeps.slice(-SWEEPS_MAX) });
 }

@@ -2,8 +2,8 @@
 import { isFinal } from "../failure.js";
 import { type FileJob, type FileSweep, type Meta, timeOf, type UploadedFile } from "../meta.js";
 import type { StateChanges, Failure } from "../state.js";
-import { addAgain, freeUploads, jobOf, JOBS_MAX, pendingOf, setJob } from "./jobs.js";
-import { planSweep, startSweeps, sweepLeftMs, sweepsOf } from "./sweeps.js";
+import { addAgain, freeUploads, jobOf, JOBS_MAX, listJobs, setJob } from "./jobs.js";
+import { planSweep, startSweeps, sweepLeftMs, listSweeps } from "./sweeps.js";
 import { dueChecks, endCheck, forgetUpload, rememberUpload } from "./uploaded.js";
 
 /**
@@ -38,8 +38,12 @@ export type TaskResult =
  * The tasks that may run now. Those that make room come first. Of the uploads that have exceeded
  * the quota, the smallest comes first.
  */
-export function tasksOf(delta: StateChanges, wallMs: number, isOutboxAtQuota: boolean): FileTask[] {
-  const pending = pendingOf(delta);
+export function listTasks(
+  delta: StateChanges,
+  wallMs: number,
+  isOutboxAtQuota: boolean,
+): FileTask[] {
+  const pending = listJobs(delta);
   const free = freeUploads(delta);
   const tasks: FileTask[] = [];
   const uploads: FileJob[] = [];
@@ -59,15 +63,15 @@ export function tasksOf(delta: StateChanges, wallMs: number, isOutboxAtQuota: bo
   }
   const rank = (job: FileJob): number => (isAtQuota(job) ? job.file.size : -1);
   for (const job of uploads.sort((a, b) => rank(a) - rank(b))) tasks.push({ type: "upload", job });
-  for (const job of checksOf(delta.meta)) tasks.push({ type: "check", job });
+  for (const job of listChecks(delta.meta)) tasks.push({ type: "check", job });
   const { resets } = delta.meta;
-  for (const job of sweepsOf(delta.meta))
+  for (const job of listSweeps(delta.meta))
     if (sweepLeftMs(delta.meta, job, wallMs) === 0) tasks.push({ type: "sweep", job, resets });
   return tasks;
 }
 
 /** The checks that may run now. Each may add a job. */
-export function checksOf(meta: Meta): UploadedFile[] {
+export function listChecks(meta: Meta): UploadedFile[] {
   return meta.files.length < JOBS_MAX ? dueChecks(meta) : [];
 }
 

@@ -5,7 +5,7 @@
  * @see SPEC.md D-9
  */
 import type { ChangesReply, ChangesRequest } from "@vclock/protocol";
-import { activeOf, sessionOf, wantedOf } from "../meta.js";
+import { listActivePrefixes, sessionOf, listWantedPrefixes } from "../meta.js";
 import { allow, isWorthRetrying, refuse, revoke } from "../prefixes.js";
 import type { StateChanges, Failure } from "../state.js";
 import type { Answer } from "./connection.js";
@@ -17,6 +17,15 @@ const RETRY_MS = 600_000;
 /** A server may not have heard of a new member yet. The pause for a scope doubles from here. */
 const SCOPE_RETRY_MS = 1_000;
 
+/**
+ * Its states, and the fields that show them:
+ *
+ * - **Idle:** `#groups` is empty. A denial, a new token, or the time `#retryAtMs` fills it.
+ * - **Waiting:** it has groups, but no connection, or `#backoff` runs.
+ * - **Probing:** it asks about the first group (`#isBusy`). A denied group is split in two.
+ * - **Storing:** the group is allowed, or its only prefix is denied (`#isBusy`). It then leaves
+ *   `#groups`.
+ */
 export class Access {
   readonly #core: Core;
   readonly #connector: Connector;
@@ -49,11 +58,11 @@ export class Access {
   /** Whether a pull would be denied again. */
   get blocksPulls(): boolean {
     if (this.#groups.length === 0) return false;
-    const active = activeOf(this.#core.meta);
+    const active = listActivePrefixes(this.#core.meta);
     return this.#groups.some((group) => group.some((prefix) => active.includes(prefix)));
   }
 
-  /** A request for these prefixes was denied. The token may be out of date. */
+  /** Checks prefixes for which a request was denied, with a fresh token. */
   suspect(prefixes: readonly string[]): void {
     if (prefixes.length > 0) this.#groups.push(prefixes);
     this.#scopeRetryMs = SCOPE_RETRY_MS;
@@ -118,7 +127,7 @@ export class Access {
     const isInScope = this.#isInScope(prefix);
     const isCertain = this.#connector.isSignedIn && !isNoMember && !(isInScope && this.#isBehind);
     this.#retryAtMs = isInScope ? nowMs + this.#scopeRetryMs : nowMs + RETRY_MS;
-    this.#needsSignIn = this.#connector.maySignIn && wantedOf(meta).includes(prefix);
+    this.#needsSignIn = this.#connector.maySignIn && listWantedPrefixes(meta).includes(prefix);
     if (isCertain) this.#decide((delta) => revoke(delta, prefix, failure, wallMs));
     else this.#decide((delta) => refuse(delta, { prefix, state: "denied", atMs: wallMs }));
   }

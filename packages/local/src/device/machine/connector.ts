@@ -50,6 +50,20 @@ export interface ConnectorOptions {
   readonly onFault?: (failure: Failure) => void;
 }
 
+/**
+ * Its states, and the fields that show them:
+ *
+ * - **Closed:** it has no connection. When `#backoff` is over, it asks for a token.
+ * - **Asking:** the app's token function runs (`#asking`). Then it dials.
+ * - **Dialling:** it awaits the hello of `#server` (`#dialling`).
+ * - **Open:** it has a `#connection`, which is `ready` unless the owner is being stored, or the
+ *   storage has just failed.
+ * - **Open and asking:** it renews the token, and makes no new requests meanwhile. The same token
+ *   keeps the connection, and another one dials again.
+ *
+ * A failure or silence closes it, in any state. The next attempt goes to the next server, unless
+ * the network has dropped a connection that had worked.
+ */
 export class Connector {
   /** How often a connection has failed. */
   faults = 0;
@@ -268,7 +282,7 @@ export class Connector {
     this.#error = this.#errorAfter(failure);
     this.faults++;
     if (!stays) this.#server = (this.#server + 1) % servers;
-    // An attempt that a busy server has left waiting was a pause in itself.
+    // The time that a busy server has kept this attempt waiting counts towards the backoff.
     const waitedMs = this.#dialling ? nowMs - this.#dialledAtMs : 0;
     const isUnreachable = failure.code === "VC_CONNECT_FAILED";
     this.#backoff.fail(servers, waitedMs, isUnreachable ? config.reconnectMsMax?.() : undefined);

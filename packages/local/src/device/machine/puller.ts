@@ -9,7 +9,7 @@ import type { ChangesReply, ReadReply } from "@vclock/protocol";
 import { FEW_PREFIXES_MAX, isWithin, prefixesOf } from "@vclock/protocol/internal";
 import { install } from "../cut/install.js";
 import { Pull, type PullRequest } from "../cut/pull.js";
-import { activeOf, sessionOf, timeOf, type Witness } from "../meta.js";
+import { listActivePrefixes, sessionOf, timeOf, type Witness } from "../meta.js";
 import { refuse } from "../prefixes.js";
 import type { Failure } from "../state.js";
 import { isSteady } from "../timeline.js";
@@ -62,10 +62,28 @@ interface Sent {
   readonly witness: Witness | undefined;
 }
 
+/**
+ * Its states, and the fields that show them:
+ *
+ * - **Waiting:** there is no connection, `Access` is checking a prefix, or `#backoff` runs. A pull
+ *   that has begun is kept, and continues at the next server.
+ * - **Watching:** the cut is current, and `#watch` waits for changes. Its reply begins a pull.
+ * - **Fetching:** `#pull` is incomplete, and `#pages` brings its next page. A pull also begins for
+ *   a new prefix, for a confirmed push that the cut lacks, and to _greet_: to ask for the device's
+ *   receipts, on each new connection and after `want`.
+ * - **Surveying:** `#doubt` is set, because the server lacks a part of the session. The device asks
+ *   what a majority has. Then it fetches again, or leaves servers that seem to be another cluster.
+ * - **Installing:** `#pull` is complete, and is being stored. Then the puller watches again. If
+ *   another step has changed the cut, it starts over. If the new cut would go back, it tries other
+ *   servers, and accepts that cut only when none can have more, or the search has timed out.
+ *
+ * `#isBusy` is set while it awaits a page, a survey or the storage.
+ */
 export class Puller {
   error: Failure | undefined;
-  /** The last tickets of {@link want} whose receipts have arrived, and whose cut is installed. */
+  /** The last ticket of {@link want} whose receipts have arrived. */
   answered = 0;
+  /** The last ticket whose cut is installed. */
   installed = 0;
   readonly #core: Core;
   readonly #connector: Connector;
@@ -83,10 +101,11 @@ export class Puller {
    * than its clock, so a reply of the watch could take them back.
    */
   #isWatchOutdated = false;
-  /** The digests that were asked for together with the changes that come before them. */
+  /** Digests for the comparison with a new server, asked for early to save a round trip. */
   #digests: Stream | undefined;
-  /** The connection on which the device has got all its receipts, and on which it has tried to. */
+  /** The connection on which the device has got all its receipts. */
   #greeted: Connection | undefined;
+  /** The connection on which it has got the servers' time, or has given up. Pushes wait for it. */
   #tried: Connection | undefined;
   #ticket = 0;
   #wanted = VersionVector.empty;
@@ -135,7 +154,10 @@ export class Puller {
     );
   }
 
-  /** Whether the times and the dots in the outbox mean the same to this server. */
+  /**
+   * A push waits until the device has the servers' time, and has compared its cut with this server.
+   * A server that was restored may have given the dots in a context to other versions.
+   */
   allowsPush(connection: Connection): boolean {
     const { copied, runs } = this.#core.meta;
     if (this.#doubt !== undefined || this.isSuspect || this.#tried !== connection) return false;
@@ -144,7 +166,10 @@ export class Puller {
 
   /** The prefixes that the device pulls over a connection. */
   prefixesAt({ hasDevices }: Connection): readonly string[] {
-    return activeOf(this.#core.meta).slice(0, hasDevices ? undefined : FEW_PREFIXES_MAX + 1);
+    return listActivePrefixes(this.#core.meta).slice(
+      0,
+      hasDevices ? undefined : FEW_PREFIXES_MAX + 1,
+    );
   }
 
   /** Asks for a cut that covers a clock, with all receipts. @returns a ticket */
@@ -395,7 +420,10 @@ export class Puller {
     else if (failure.code === "VC_BEHIND" || failure.code === "VC_LOST") this.doubt(failure);
     // A user's rate limit slows a device down, but does not take it offline.
     else if (failure.code === "VC_OVERLOADED") this.error = failure;
-    else [this.error, this.#onlineAt] = [failure, undefined];
+    else {
+      this.error = failure;
+      this.#onlineAt = undefined;
+    }
   }
 
   #surveyed(
@@ -409,7 +437,7 @@ export class Puller {
     if ("type" in result && result.type === "disconnected") return;
     this.#doubt = undefined;
     // The survey asks about the first prefix of the copy, which the pull may not have.
-    if ("type" in result) return this.#failed(activeOf(meta), result.failure);
+    if ("type" in result) return this.#failed(listActivePrefixes(meta), result.failure);
     const { clock, isOfAll } = result;
     if (clock.dominates(pull.session.merge(meta.confirmed))) return;
     // A cluster replies `lost` only for a node id that it knows, so it is not another cluster.

@@ -44,6 +44,20 @@ interface Sent extends Transmission<WriteReply> {
   readonly attempt: string | undefined;
 }
 
+/**
+ * Its states, and the fields that show them:
+ *
+ * - **Idle:** no push is in flight, and no change may be sent.
+ * - **Waiting:** it has changes, but no connection, or must wait for the puller, the rate limit or
+ *   `#backoff`. After a denial of a user who is not signed in, it waits for a token (`#deniedOn`).
+ * - **Storing:** the next push is being stored (`#isBusy`). It is sent only afterwards.
+ * - **Sending:** the push awaits its reply (`#isBusy`). A receipt or a refusal ends it. After a
+ *   disconnect or any other error, `meta.flight` stays set, and the same push is repeated.
+ * - **Resuming:** a server has some pieces of a long push (`#upload`), and gets the others next.
+ *
+ * After a refusal at the quota, `#round` is set. The states are the same, but `outbox/quota.ts`
+ * chooses the pushes, until it has tried all that may fit.
+ */
 export class Pusher {
   error: Failure | undefined;
   readonly #core: Core;

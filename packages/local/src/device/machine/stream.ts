@@ -28,6 +28,16 @@ export interface StreamOptions {
   readonly goesOn?: boolean | undefined;
 }
 
+/**
+ * Its states, and the fields that show them:
+ *
+ * - **Open:** the server may send more replies (`#isOpen`). Each waits in `#answers` until it is
+ *   taken, which earns the server new credit. A `take` that comes first waits in `#onAnswer`.
+ * - **Draining:** no more replies are of use, but `#answers` still has some. That follows an error,
+ *   a disconnect, and the reply of a server without streams.
+ * - **Ended:** it is not open, and has no answers. That also follows `end`, the last page of a
+ *   listing, and a reply of a watch that could not hold all changes.
+ */
 export class Stream {
   readonly connection: Connection;
   /** When the request left. The server has made each reply since. */
@@ -146,9 +156,10 @@ export class Stream {
     untold.replies++;
     untold.bytes += bytes;
     const isWatch = this.request.waitMs > 0;
-    // A listing ends with a complete reply, and a watch with any other.
+    // A listing is over when a reply has caught up. A watch is over when a reply has not: the
+    // puller then fetches the rest as pages.
     if (isComplete(reply) !== isWatch) this.#isOpen = false;
-    // A message for each update would cost the server more than the update does.
+    // A watch gives credit in batches: a credit for each update would cost more than the update.
     const isHalfUsed = 2 * untold.bytes >= this.#toldWindow || 2 * untold.replies >= UNTAKEN_MAX;
     if (this.#isOpen && (isHalfUsed || !isWatch)) this.#credit(this.#window?.bytes ?? 0);
   }

@@ -1,7 +1,7 @@
 /** Asks what a majority of the servers has. @see SPEC.md D-10 */
 import type { NodeId, VersionVector } from "@vclock/clock";
 import type { ChangesReply, Consistency, ReadReply } from "@vclock/protocol";
-import { activeOf, type Meta } from "../meta.js";
+import { listActivePrefixes, type Meta } from "../meta.js";
 import { probe } from "./access.js";
 import type { Answer } from "./connection.js";
 import type { Core } from "./core.js";
@@ -26,7 +26,7 @@ export function readClock(
   consistency: Consistency,
   done: (answer: Answer<ReadReply>) => void,
 ): void {
-  const key = activeOf(meta)[0] || "/";
+  const key = listActivePrefixes(meta)[0] || "/";
   // No value has this fingerprint, so the reply has none.
   const slice = { print: 0, offset: 0, length: 0 };
   connector.ask(
@@ -44,7 +44,10 @@ export function survey(
   const isSite = connector.ready?.hello.parts !== undefined;
   const finish = ({ clock: session, unreachable }: ReadReply, isOfAll: boolean): void => {
     // Ask for changes too: that reply's clock includes the finalised ids, and a read's does not.
-    const request = { ...probe(core.meta.writer, activeOf(core.meta).slice(0, 1)), session };
+    const request = {
+      ...probe(core.meta.writer, listActivePrefixes(core.meta).slice(0, 1)),
+      session,
+    };
     connector.ask<ChangesReply>(request, {
       replies: ["changesReply"],
       done: (answer) => {

@@ -5,7 +5,7 @@
  * @see SPEC.md D-13
  */
 import { timeOf } from "../meta.js";
-import { addMark, correctTime, hasTtl, lastMarkOf, offsetAfter, type Reading } from "../time.js";
+import { addMark, correctTime, hasTtl, findLastMark, offsetAfter, type Reading } from "../time.js";
 import { isSteady } from "../timeline.js";
 import type { Core } from "./core.js";
 import type { Now } from "./io.js";
@@ -87,7 +87,7 @@ export class Timekeeper {
 
   #isMarkDue(): boolean {
     const { meta, now, state } = this.#core;
-    const last = lastMarkOf(meta, now.clock);
+    const last = findLastMark(meta, now.clock);
     if (last === undefined || !isSteady(last, now)) return true;
     const newest = meta.serial > last.serial ? state.unsent.get(meta.serial) : undefined;
     if (newest === undefined || newest.made?.clock === now.clock) return false;

@@ -5,7 +5,7 @@
 import { FRAME_HEADER_BYTES } from "@vclock/protocol";
 import { encodePiece, type PieceReply } from "@vclock/protocol/internal";
 import { failureOf } from "../failure.js";
-import { excessOf } from "../outbox/check.js";
+import { findSizeError } from "../outbox/check.js";
 import type { Answer, Asked, Connection, Reply } from "./connection.js";
 import type { Connector } from "./connector.js";
 import type { Core } from "./core.js";
@@ -60,6 +60,20 @@ interface Flight<R extends Reply> {
   ending?: Answer<R> | "no-room";
 }
 
+/**
+ * A short request is sent whole, and needs no state. A long one is in one of these:
+ *
+ * - **Probing:** on a new connection, an empty piece asks how much the server has. `#flight` is
+ *   set, and is not `isInStep`.
+ * - **Sending:** pieces leave while the window has room. `#flight` is set, and `isInStep`.
+ * - **Draining:** a reply had an unexpected offset, or none. No more pieces leave, and the flight
+ *   ends when all have their answer.
+ * - **Paused:** `#flight` has ended with `partial` or a disconnect. `#upload` has the offset at
+ *   which the next `send` continues.
+ *
+ * The reply to the last piece ends the request. If the server has no room for pieces, the request
+ * is sent whole instead.
+ */
 export class Transmitter<R extends Exclude<Reply, PieceReply>> {
   readonly #core: Core;
   readonly #connector: Connector;
@@ -142,7 +156,7 @@ export class Transmitter<R extends Exclude<Reply, PieceReply>> {
     // An older server would close the connection without a reply.
     const excess = connection.hasDevices
       ? undefined
-      : excessOf(frame.length - FRAME_HEADER_BYTES, this.#core.config.valueBytesMax);
+      : findSizeError(frame.length - FRAME_HEADER_BYTES, this.#core.config.valueBytesMax);
     if (excess !== undefined)
       return done({ type: "error", failure: failureOf(excess), isNoMember: false });
     const waitMs = this.#isOversized(frame) ? frame.length / BYTES_PER_MS_MIN : watchMs;

@@ -4,8 +4,8 @@
  *
  * @see SPEC.md D-11
  */
-import { activeOf } from "../meta.js";
-import { faultOf } from "../prefixes.js";
+import { listActivePrefixes } from "../meta.js";
+import { explainSetAside } from "../prefixes.js";
 import type { Failure } from "../state.js";
 import type { Access } from "./access.js";
 import type { Connection } from "./connection.js";
@@ -20,6 +20,14 @@ interface Wait {
   ticket?: number;
 }
 
+/**
+ * Each wait goes through these states:
+ *
+ * - **New:** it has no `ticket`. One read at `quorum` gets a clock for all new waits (`#isBusy`).
+ * - **Pulling:** it has a `ticket`, and the puller fetches a cut that covers that clock. The wait
+ *   of the outbox ends as soon as the receipts have arrived.
+ * - **Pushing:** that cut is installed. A wait of the app ends when the outbox is empty too.
+ */
 export class Waits {
   error: Failure | undefined;
   readonly #core: Core;
@@ -87,7 +95,7 @@ export class Waits {
     const isCopied = pulled.every((prefix) => meta.copied.includes(prefix));
     for (const [id, { prefixes, ticket = Infinity }] of this.#ofApp) {
       const isCurrent = pulled.length === 0 || (isCopied && ticket <= this.#puller.installed);
-      const failure = faultOf(meta, prefixes);
+      const failure = explainSetAside(meta, prefixes);
       if (!(isCurrent && state.pendingCount === 0) && !(isSignedOut && failure)) continue;
       const isLeftOut = !connection.hasDevices && prefixes.some((each) => !pulled.includes(each));
       const message = `${connection.hello.name} runs an earlier release, with at most 16 prefixes`;
@@ -119,7 +127,7 @@ export class Waits {
 
   /** If the prefixes were checked and the read is denied again, the user may watch but not read. */
   #denied(failure: Failure): void {
-    if (!this.#wasDenied) return this.#access.suspect(activeOf(this.#core.meta));
+    if (!this.#wasDenied) return this.#access.suspect(listActivePrefixes(this.#core.meta));
     for (const id of this.#ofApp.keys()) this.#core.effects.push({ type: "synced", id, failure });
     this.#ofApp.clear();
     this.#ofOutbox = undefined;

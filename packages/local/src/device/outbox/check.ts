@@ -3,7 +3,7 @@ import { ENTRY_CHANGES_MAX, requestFrameBytesMax, utf8Length } from "@vclock/pro
 import { BadRequestError, StoreFullError, TooLargeError } from "@vclock/sdk";
 import { checkDistinct } from "@vclock/sdk/internal";
 import type { StateChanges, Edit } from "../state.js";
-import { integerOf, versionsOf } from "../view.js";
+import { readInteger, versionsOf } from "../view.js";
 
 /** The receipt of a push counts as one more change. */
 export const PUSH_CHANGES_MAX: number = ENTRY_CHANGES_MAX - 1;
@@ -23,7 +23,7 @@ export function checkEdits(
   if (edits.length > PUSH_CHANGES_MAX)
     throw new TooLargeError(`${edits.length} keys in one call; at most ${PUSH_CHANGES_MAX}`);
   checkDistinct(edits.map(({ key }) => key));
-  const excess = excessOf(bytesOf(edits), valueBytesMax);
+  const excess = findSizeError(bytesOf(edits), valueBytesMax);
   if (excess !== undefined) throw excess;
   const frees = edits.every(({ value, amount }) => (value ?? amount) === undefined);
   // Deletes have a higher limit, so that they can replace pending changes.
@@ -33,7 +33,7 @@ export function checkEdits(
   }
   for (const { key, amount, atMs } of edits) {
     const versions = amount === undefined ? [] : versionsOf(delta.meta, delta.row(key), atMs);
-    if (versions.length > 0 && versions.every(({ value }) => integerOf(value) === undefined))
+    if (versions.length > 0 && versions.every(({ value }) => readInteger(value) === undefined))
       throw notCounter(key);
   }
 }
@@ -58,7 +58,7 @@ export function fitsOneRequest(
 }
 
 /** The error for a request that is too long for the servers. */
-export function excessOf(bytes: number, valueBytesMax: number): TooLargeError | undefined {
+export function findSizeError(bytes: number, valueBytesMax: number): TooLargeError | undefined {
   const bytesMax = requestFrameBytesMax(valueBytesMax);
   if (bytes <= bytesMax) return undefined;
   const hint = "Split them over several calls.";

@@ -105,7 +105,10 @@ function linkKeys(delta: StateChanges, groups: readonly Group[]): void {
   }
 }
 
-/** Siblings have the same effect in any order, and so do increments. Roles do not. */
+/**
+ * Siblings have the same effect in any order, and so do increments. Two changes of a role do not:
+ * a removal replaces every role that its server has, even one that it has not seen (A-3).
+ */
 function follows(delta: StateChanges, change: Change, earlier: Change): boolean {
   if (change.amount !== undefined) return earlier.amount === undefined;
   if (change.context.covers(localDot(delta.meta, earlier))) return true;

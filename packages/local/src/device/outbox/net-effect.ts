@@ -115,12 +115,12 @@ export class NetEffect {
       keys: 1,
       requestBytes: bytesOf([sent]) + CONTEXT_BYTES,
       misfits: live.length <= 1 && sent.amount === undefined && isInPart && !goesAlone ? 0 : 1,
-      ...growthOf(delta, { ...sent, context }),
+      ...estimateGrowth(delta, { ...sent, context }),
     };
   }
 }
 
-function growthOf(
+function estimateGrowth(
   delta: StateChanges,
   change: Change,
 ): Pick<Totals, "growthBytes" | "unsureBytes"> {

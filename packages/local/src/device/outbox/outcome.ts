@@ -2,7 +2,7 @@
 import { CausalContext, type Dot, dotsEqual } from "@vclock/clock";
 import { partOf, type Receipt } from "@vclock/protocol";
 import { isWithin } from "@vclock/protocol/internal";
-import { activeOf, type Meta, type Refused } from "../meta.js";
+import { listActivePrefixes, type Meta, type Refused } from "../meta.js";
 import { learnName } from "../owner.js";
 import {
   type Change,
@@ -101,7 +101,7 @@ export function acknowledged(
 /** Removes the changes that are acknowledged, and are in the cut or never will be. */
 export function settle(delta: StateChanges, changes: readonly Change[] = delta.sent()): void {
   const { clock, copied, flight, push, refused } = delta.meta;
-  const active = activeOf(delta.meta);
+  const active = listActivePrefixes(delta.meta);
   // The denial of a scope can mean that a restore has lost the user's role, and the change.
   const keepsData = ({ prefix, state, isRevoked }: Refused): boolean =>
     state === "too-large" || (!isRevoked && delta.rules.classifyKey(prefix).scope !== undefined);

@@ -58,7 +58,7 @@ export function nextPush(delta: StateChanges, options: PushOptions): Push | unde
   } else if (delta.meta.flight === "first") {
     delta.setMeta({ flight: "repeat" });
   }
-  return requestOf(delta, spelledOut(inFlight(delta)), options);
+  return buildRequest(delta, spelledOut(inFlight(delta)), options);
 }
 
 export function inFlight(delta: StateChanges): readonly Change[] {
@@ -122,7 +122,7 @@ function oldest(delta: StateChanges, options: PushOptions): readonly Change[] {
   return [...chosen.values()];
 }
 
-function requestOf(
+function buildRequest(
   delta: StateChanges,
   changes: readonly Change[],
   { parts, nowMs }: PushOptions,

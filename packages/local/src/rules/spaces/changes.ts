@@ -48,8 +48,9 @@ export function goesAlone(change: Edit): boolean {
 }
 
 /**
- * A removal in a larger group keeps its place, since its other keys may have earlier changes. So
- * does a change of the user's own role, which those changes need.
+ * When Ann removes Bob or deletes a space, that passes her older changes, so that Bob loses access
+ * soon. But a removal in a larger group keeps its place, since its other keys may have earlier
+ * changes. So does a change of her own role: her older changes need the role that she had.
  */
 export function goesFirst(meta: Meta, change: Change): boolean {
   if (isRestriction(change)) return memberOf(change.key) !== meta.owner.user;

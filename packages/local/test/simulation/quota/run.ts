@@ -8,7 +8,7 @@
 import { CausalContext } from "@vclock/clock";
 import { Random } from "@vclock/simulation";
 import type { StoredVersion } from "../../../src/device/state.js";
-import { integerOf } from "../../../src/device/view.js";
+import { readInteger } from "../../../src/device/view.js";
 import { Cluster } from "../cluster.js";
 import { Edge } from "../edge.js";
 import { COUNTER, fail } from "../history.js";
@@ -126,6 +126,6 @@ function contentOf(user: User): string {
   const ids = KEYS.flatMap((key) => idsOf(user.shown(key))).sort((a, b) => a - b);
   return `${ids.join()}; count ${user
     .shown(COUNTER)
-    .map(({ value }) => integerOf(value))
+    .map(({ value }) => readInteger(value))
     .join()}`;
 }

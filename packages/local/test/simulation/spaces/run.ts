@@ -7,7 +7,7 @@
 import { CausalContext, VersionVector } from "@vclock/clock";
 import { weakestRole } from "@vclock/protocol/internal";
 import { Random } from "@vclock/simulation";
-import { stateOf } from "../../../src/device/prefixes.js";
+import { classifyPrefix } from "../../../src/device/prefixes.js";
 import { Cluster } from "../cluster.js";
 import { fail } from "../history.js";
 import { Sites } from "../sites.js";
@@ -197,8 +197,8 @@ async function finish({ world, edge, clients, people, hasRestores }: Cast): Prom
     );
     const state = (role ?? "none") === "none" ? "denied" : "current";
     return (
-      stateOf(meta, OTHER_SPACE) === "current" &&
-      stateOf(meta, SPACE) === state &&
+      classifyPrefix(meta, OTHER_SPACE) === "current" &&
+      classifyPrefix(meta, SPACE) === state &&
       !(role === "none" && hasData)
     );
   };
