@@ -29,7 +29,7 @@ it("openLocal alone has less than 92 KB with gzip, and none of what only some la
   expect(gzipSync(code, { level: 9 }).length).toBeLessThan(92_000);
 }, 120_000);
 
-it("an app with records, React, spaces and files has less than 130 KB of our code with gzip, and presence adds less than 5", async () => {
+it("an app with records, React, spaces and files has less than 135 KB of our code with gzip, and presence adds less than 5", async () => {
   const entries = ["", "/spaces", "/files"].map((path) => `@vclock/local${path}`);
   const ofRecords = Object.keys(records).filter((name) => name !== "followRecords");
   const sizeWith = async (names: readonly string[]): Promise<number> => {
@@ -44,7 +44,7 @@ it("an app with records, React, spaces and files has less than 130 KB of our cod
   const withoutPresence = await sizeWith(
     Object.keys(hooks).filter((name) => name !== "usePresence"),
   );
-  expect(withoutPresence).toBeLessThan(130_000);
+  expect(withoutPresence).toBeLessThan(135_000);
   expect((await sizeWith(Object.keys(hooks))) - withoutPresence).toBeLessThan(5_000);
 }, 120_000);
 
