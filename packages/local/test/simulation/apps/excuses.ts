@@ -21,6 +21,7 @@ export const EXCUSES = {
     DELETES,
     "Until then, the record can be incomplete",
   ],
+  "a late rescue returns replaced values": [DELETES, "An old value can return."],
   "two valid edits make an invalid record": [
     "apps/schemas.md",
     "It can also come from two valid edits",

@@ -52,11 +52,11 @@ export async function checkUnchanged(stage: Stage, before: readonly Card[]): Pro
   const after = await stage.users[0].list();
   for (const card of before) {
     const now = after.find(({ id }) => id === card.id);
-    // A rescue that was refused at first can add values to a conflict.
-    const isKept =
-      shownIn(now).sort().join() === shownIn(card).sort().join() &&
-      marksIn(card).every((mark) => marksIn(now).includes(mark));
-    if (!isKept && !isLeftToRelease(stage, stage.ledger.of(card.id)))
+    const isKept = marksIn(card).every((mark) => marksIn(now).includes(mark));
+    if (isKept && shownIn(now).sort().join() === shownIn(card).sort().join()) continue;
+    // If the editor's rescue was refused, a reader rescues the record later.
+    if (isKept && card.$conflicts?.$deleted) excuse(stage, "a late rescue returns replaced values");
+    else if (!isLeftToRelease(stage, stage.ledger.of(card.id)))
       fail("time", `${summaryOf(card)} has become ${summaryOf(now)}`);
   }
 }
