@@ -7,6 +7,7 @@
 import type { Meta } from "./meta.js";
 import { classifyPrefix } from "./prefixes.js";
 
+/** The pause after the first attempt. It doubles with each further one, up to the maximum. */
 const PAUSE_MS_FIRST = 1_000;
 const PAUSE_MS_MAX = 3_600_000;
 

@@ -9,6 +9,7 @@ import {
 } from "./state.js";
 import { type Contact, type Estimate, estimate, isSteady, TOLERANCE_MS } from "./timeline.js";
 
+/** How many marks the device stores between two contacts with the servers' clock. */
 const MARKS_MAX = 32;
 
 /** A server's time, and the moment at which its reply arrived. */

@@ -6,6 +6,7 @@
  */
 import { type FileTask, isAtQuota } from "./tasks.js";
 
+/** How many uploads run at a time. Only one of them may have several chunks. */
 const UPLOADS_MAX = 32;
 /** A larger file fills the link by itself. One at a time is in memory. */
 export const SMALL_BYTES: number = 256 * 1024;

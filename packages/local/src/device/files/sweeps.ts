@@ -11,6 +11,7 @@ import type { StateChanges } from "../state.js";
 const DAY_MS = 86_400_000;
 /** The pause before each round. Round 0 is the first delete. */
 const PAUSES_MS = [0, 60_000, DAY_MS, 7 * DAY_MS];
+/** How many of its latest deletes a device repeats. Late chunks of an older one stay. */
 const SWEEPS_MAX = 200;
 
 export function listSweeps({ fileSweeps = [] }: Meta): readonly FileSweep[] {

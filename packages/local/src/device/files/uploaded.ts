@@ -8,6 +8,7 @@ import type { FileJob, Meta, UploadedFile } from "../meta.js";
 import { mayActFor } from "../owner.js";
 import type { StateChanges } from "../state.js";
 
+/** How many of its latest uploads a device remembers. It cannot resend an older one. */
 const UPLOADED_MAX = 500;
 
 export function rememberUpload(delta: StateChanges, { file, owner, resets }: FileJob): void {

@@ -4,6 +4,7 @@ import type { StateChanges, Failure, Source, State } from "../state.js";
 import type { Effect, MachineConfig, Now, Outcome } from "./io.js";
 
 const BACKOFF_MS_FIRST = 100;
+/** The longest pause. For connections, it is that of a whole round of all servers. */
 const BACKOFF_MS_MAX = 10_000;
 
 export class Core implements Source {

@@ -4,6 +4,7 @@
  */
 
 const BYTES_FIRST = 64 * 1024;
+/** Even the slowest link gets messages of this size. */
 const BYTES_MIN = 2 * 1024;
 /** A message should take between these. */
 const SHORT_MS = 1_000;

@@ -5,6 +5,7 @@
  * @see SPEC.md D-15
  */
 
+/** The window of a new connection, until replies show what the link carries. */
 const BYTES_FIRST = 128 * 1024;
 const BYTES_MAX = 1024 * 1024;
 /** A message of up to this size delays no other, and its time says nothing about the bandwidth. */

@@ -17,6 +17,7 @@ import { PUSH_CHANGES_MAX } from "./check.js";
 import { separate } from "./merged.js";
 import { inFlight } from "./push.js";
 
+/** How many repeated pushes the device remembers. A duplicate of an older one is not deleted. */
 const REPEATS_MAX = 32;
 
 export const UNSENT: Partial<Change> = {

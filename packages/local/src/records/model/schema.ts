@@ -7,6 +7,7 @@ import { unref } from "@vclock/sdk/internal";
 import { isField } from "./fields.js";
 import type { Table } from "./table.js";
 
+/** An asynchronous schema fails after this time. It would hold up its record, and `close`. */
 const DEADLINE_MS = 10_000;
 /**
  * A read waits this long for a change whose schema is running, because the schema may be the
