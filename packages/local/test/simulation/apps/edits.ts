@@ -194,7 +194,8 @@ async function saved(
   if (missing.length > 0)
     fail("own save", `${user.name} has saved ${missing.join("")} and sees ${JSON.stringify(card)}`);
   const isRemoved = (mark: Mark): boolean => kindOf(mark) === "note" && replaced.includes(mark);
-  if (!stage.swarm.oneKey && shownIn(card).some(isRemoved))
+  // Another tab may just have pulled an undo that has written the same value again.
+  if (!stage.swarm.oneKey && !stage.swarm.tabs && shownIn(card).some(isRemoved))
     fail(
       "own save",
       `${user.name} has replaced ${replaced.join("")} and sees ${JSON.stringify(card)}`,
