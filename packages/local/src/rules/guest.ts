@@ -54,7 +54,7 @@ export function moveChanges(delta: StateChanges, moves: Moves): void {
     const isTooLong = group.some(({ key }) => utf8Length(movedKey(moves, key)) > KEY_BYTES_MAX);
     const isPending = group[0]?.error === undefined;
     if (isTooLong) reject(delta, isPending ? group : [], TOO_LONG);
-    // A pending change must stay behind the earlier changes of its keys.
+    // If an earlier change of its key has gone to the end of the outbox, this one must follow.
     else if (group.some((change) => isMoved(change) || (isPending && mover.has(change.key))))
       mover.move(group);
     else if (isPending) for (const change of group) moveReferences(delta, moves, change);
@@ -62,7 +62,7 @@ export function moveChanges(delta: StateChanges, moves: Moves): void {
   movePrefixes(delta, moves);
 }
 
-/** The unsent groups, and the whole groups that were rejected because of their keys. */
+/** The unsent groups, and the complete rejected ones that may succeed with new keys. */
 function movableGroups(delta: StateChanges): Movable[][] {
   const rejected = delta
     .list("rejected")
@@ -73,8 +73,9 @@ function movableGroups(delta: StateChanges): Movable[][] {
 }
 
 /**
- * Makes groups again, at the end of the outbox. With their old serials, the contexts of the
- * account's changes and open forms would cover them.
+ * Takes groups out, and adds them at the end of the outbox with new serials. A context names this
+ * device's changes by serial. With the old ones, an edit that Ann has begun in her account could
+ * replace a value of the guest that she has never seen there.
  */
 class Mover {
   readonly #delta: StateChanges;

@@ -43,7 +43,8 @@ export const RULES: Rules = {
     const records = new RowsOfRecords(delta.meta);
     for (const [key, row] of replaced) records.add(key, row);
     records.addArrived(delta, sent);
-    // A resend and a rescue both use the spares, and a record that is resent needs no rescue.
+    // Spares are the values that a delete has removed from a record that the user is editing. They
+    // come first, because a resend and a rescue both use them. A resent record needs no rescue.
     keepSparesAfterPull(delta, records, nowMs);
     if (shouldResend) resend(delta, nowMs);
     rescueAfterPull(delta, records, nowMs);

@@ -3,6 +3,9 @@
  * plain key, that is each version by itself. But a record must come back whole, and the members of
  * a space have their own rules, in `spaces/losses.ts`.
  *
+ * The `lost` of a row also has _spares_: deleted values that the device keeps in case it must make
+ * a record whole again. See `records/spares.ts`.
+ *
  * @see SPEC.md D-10
  */
 import { CausalContext, VersionVector } from "@vclock/clock";
@@ -42,7 +45,8 @@ function keepOfKey(delta: StateChanges, key: string, restored: Restored): void {
     const { value } = lost.version;
     const row = delta.row(key);
     if (withoutSpares(row).some(({ version }) => isSameValue(version.value, value))) continue;
-    // A pending change replaces it. Only a record needs it if that change fails, to stay whole.
+    // Ann has already replaced this value, so a plain key does not need it. A record does: if her
+    // change is rejected, it would lack this field.
     if (lost.isReplaced && headFinder(delta.meta)(key) === undefined) continue;
     // The operator may have restored the backup to undo this delete.
     if (isDeletedRecord(key, value)) continue;
@@ -88,7 +92,7 @@ export function resendVersions(
   chosen: readonly LostOfKey[],
   nowMs: number,
 ): number {
-  // A spare stays until its record is whole.
+  // These are no longer lost. A spare stays, because its record needs it if this resend fails.
   for (const { key, serial } of chosen.filter(({ isSpare }) => !isSpare))
     delta.setRow(key, { lost: delta.row(key).lost.filter((each) => each.serial !== serial) });
   const timeOf = ({ version }: Lost): number => version.writtenAtMs ?? nowMs;
@@ -101,7 +105,8 @@ export function resendVersions(
   for (const batch of groupBy(sent, ({ key, serial }) => headOf(key) ?? serial).values()) {
     const edits = batch.map((each) => planResend(delta.meta, each, timeOf(each))).reverse();
     const head = batch.find(({ key }) => headOf(key) === key && !hasHead(delta.row(key).versions));
-    // A head is written only with all fields, because a delete may be removing those that are left.
+    // A head tells readers that its record is whole. Bob may be deleting the fields that the
+    // servers still have, so write those again too.
     const others = new Set(head ? keysOf(head.key) : []);
     for (const { key } of batch) others.delete(key);
     queueWriteBack(delta, [...edits, ...planCopies(delta, [...others], nowMs)]);
@@ -111,7 +116,8 @@ export function resendVersions(
 
 function planResend(meta: Meta, lost: LostOfKey, atMs: number): Edit {
   const { key, serial, version, isSpare } = lost;
-  // After a later fork, the dots in the context may stand for other versions.
+  // If the servers have gone back again since this loss (a _fork_), they may have given dots of its
+  // context to new versions of Bob. The resend must not replace those.
   const later = meta.forks.filter((each) => each.serial > serial);
   const context = later.reduce((left, { safe }) => within(meta, left, safe), lost.context);
   const { value, expiresAtMs, user } = version;

@@ -7,9 +7,9 @@ import type { Edit } from "../device/state.js";
  * | reason        | the change                                      | if the servers refuse it    |
  * | ------------- | ----------------------------------------------- | --------------------------- |
  * | `resend`      | sends a version that the servers have lost      | it is a lost version again  |
- * | `copy`        | completes the record of a resend                | it is dropped               |
+ * | `copy`        | adds the other fields of a record to a resend   | it is dropped               |
  * | `rescue`      | keeps a record whole after an edit met a delete | it is dropped               |
- * | `bystander`   | is a rescue by a user who made neither of those | it is dropped               |
+ * | `bystander`   | is a rescue by a user who only reads the record | it is dropped               |
  * | `restriction` | lowers access to a space again, after a restore | it stays a lost version     |
  */
 export type WriteBackReason = "resend" | "copy" | "rescue" | "bystander" | "restriction";

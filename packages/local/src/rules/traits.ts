@@ -25,7 +25,8 @@ export function classifyKey(key: string): KeyTraits {
 export function classifyChange(delta: StateChanges, change: Change): ChangeTraits {
   const { key, value } = change;
   const ofAnyKey = {
-    // Another edit may still need the rescue. If none does, `takeOutOfWriteBack` ends it.
+    // If Bob discards one of his edits of a deleted card, another may still need the rescue. If
+    // none does, `takeOutOfWriteBack` ends it.
     outlivesDiscards: isRescue(change),
     failsAtQuota: isLibraryWriteBack(change) && !isRestriction(change),
   };

@@ -22,7 +22,7 @@ export function isRemoval({ owner }: Meta, { key, value }: Pick<Edit, "key" | "v
   return member !== undefined && member !== owner.user;
 }
 
-/** Whether it lowers access again, after a restore (A-11). */
+/** Whether it repeats a change that lowered access, and that a restore has undone (A-11). */
 export function isRestriction(change: Edit): boolean {
   return isWrittenBackBy(change, "restriction");
 }
@@ -32,7 +32,10 @@ export function isEmptying({ key }: Pick<Edit, "key">): boolean {
   return hasPath(key, CONTENTS);
 }
 
-/** Whether it is the lock or the emptying of the user's own deletion. */
+/**
+ * Whether it is one of the two requests of `space.delete()`: the _lock_, which ends all roles, or
+ * the _emptying_, which removes the keys (A-10). A plain write of those keys has no series.
+ */
 export function isDeletion({ key, series }: Edit): boolean {
   const { space, path } = (series === undefined ? undefined : spaceKeyOf(key)) ?? {};
   return series === space + DELETED && (path === DELETED || path === CONTENTS);
@@ -42,7 +45,10 @@ export function isJoin({ key }: Pick<Edit, "key">): boolean {
   return hasPath(key, JOIN);
 }
 
-/** Whether its group needs a request of its own, because the servers check what came before. */
+/**
+ * Whether its group needs a push of its own. The servers check a request against what they had
+ * before it. So they would refuse Ann's step-down in one push with the promotion of her successor.
+ */
 export function goesAlone(change: Edit): boolean {
   return isSpaceState(change.key) || isEmptying(change) || isJoin(change);
 }

@@ -1,6 +1,7 @@
 /**
  * What becomes of the outbox when the user's deletion of a space, or leaving it, is confirmed or
- * refused. Such a change starts a series that is named after its key.
+ * refused. Such a change starts a _series_: it and the changes that depend on it have its key in
+ * their field `series`.
  *
  * The series of a deletion has the lock and the request that empties the space. For servers that
  * cannot lock, it then removes each member and deletes each key of the copy. Last, it takes the
@@ -30,7 +31,12 @@ export function dropAfterLock(delta: StateChanges, changes: readonly Change[]): 
   }
 }
 
-/** @param before changes that were pending when a push was refused, and may be rejected now */
+/**
+ * If the first change of a series was just rejected, drops the changes that make no sense without
+ * it. If the servers are only too old to lock a space, the deletes of single keys stay.
+ *
+ * @param before changes that were pending when a push was refused, and may be rejected now
+ */
 export function endRefusedSeries(delta: StateChanges, before: readonly Change[]): void {
   for (const change of before.filter((each) => isFirst(each) && isMembership(each.key))) {
     const { key, serial } = change;
@@ -55,7 +61,7 @@ function isFirst({ key, series }: Change): boolean {
   return key === series;
 }
 
-/** Drops the groups that have only such changes. */
+/** Drops each unsent group whose changes are all meant. The app sees no rejection. */
 function dropUnsent(delta: StateChanges, isMeant: (change: Change) => boolean): void {
   separateUnsent(delta);
   for (const group of Array.from(groupsOf(delta.unsent())))
@@ -69,7 +75,7 @@ function cannotLock({ message }: Failure): Failure {
   };
 }
 
-/** The operator may have restored the backup to undo the deletion of a space. */
+/** Never deletes a space a second time: the operator may have restored the backup to undo that. */
 export function dropLostDeletions(delta: StateChanges, requeued: readonly Change[]): void {
   for (const change of requeued)
     if (isDeletion(change) || isEmptying(change)) delta.setChange(change, undefined);

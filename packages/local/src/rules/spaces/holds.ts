@@ -69,11 +69,13 @@ function* withHolds(
   spaces: HeldSpaces,
   awaited: ReadonlyMap<number, FileJob[]>,
 ): Generator<[Group, Hold | undefined]> {
-  // A held group can have keys outside its space. Later changes of those may build on it.
+  // One atomic group can change a held space and Ann's private note. Her later changes of that note
+  // may build on it, so they are held too. `keyStem` gives all keys of a record the same name.
   const byStem = new Map<string, Hold>();
   const bySeries = new Map<string | undefined, Hold>();
   const findHoldForFiles = ({ serial }: Change): Hold | undefined => {
-    // A user who leaves stops following the space, and would never see the hold of an upload end.
+    // Leaving waits for the user's uploads, but not for those that are held themselves. The device
+    // stops following the space, so it would never learn that their hold is over.
     const jobs = awaited.get(serial)?.filter(({ file }) => !findHoldOnKey(spaces, file.key)) ?? [];
     if (jobs.length === 0) return undefined;
     return { error: jobs.find(({ error }) => error?.detail === "quota")?.error };
@@ -97,7 +99,10 @@ function* withHolds(
   }
 }
 
-/** A removal in the outbox needs no hold, because nothing overtakes it (A-6). */
+/**
+ * Whether the servers have lost this member's removal, and the outbox does not have it. If it does,
+ * no hold is needed, because a removal is sent first (A-6). A member who left by choice needs none.
+ */
 function lacksRemoval(delta: StateChanges, key: string): boolean {
   const { lost, changes } = delta.row(key);
   const isLost = lost.some((each: LostMembership) => lostRole(each) === "none" && !each.isChoice);

@@ -21,7 +21,8 @@ export function findAwaitedJobs(delta: StateChanges): Map<number, FileJob[]> {
     const isInSpace = ({ key }: { readonly key: string }): boolean =>
       spaceKeyOf(key)?.space === space;
     const later = changes.filter((each) => each.serial >= change.serial && isInSpace(each));
-    // Uploads wait for any change of another member (D-16), and that would wait behind this one.
+    // If Ann changes Bob's role after this change, her uploads wait for that (D-16), and that waits
+    // for this one. So this one must not wait for the uploads, or none would ever be sent.
     if (later.some(({ key }) => key !== change.key)) continue;
     const jobs = liveJobs(delta).filter((job) => job.serial < change.serial && isInSpace(job.file));
     if (jobs.length > 0) awaited.set(change.serial, jobs);

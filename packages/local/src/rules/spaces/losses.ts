@@ -48,14 +48,18 @@ export function lostRole({ version }: Lost): Role {
 }
 
 /**
- * Of the states of a space, only a step-down is sent again. The lock of a deleted space is not: an
- * operator may have lifted it on purpose, which looks the same to a device.
+ * Whether it is the key with which the creator gives up a space (A-10). If it is lost, it is sent
+ * again. The lock of a deleted space is not: an operator may have lifted it on purpose, which looks
+ * the same to a device.
  */
 export function isStepDown(key: string): boolean {
   return hasPath(key, STEPPED_DOWN);
 }
 
-/** Remembers a confirmed step-down. Its user usually drops the space next, so no cut has it. */
+/**
+ * Remembers a confirmed step-down. Ann usually leaves the space next, and her device drops its
+ * keys. Without this note, it could not notice that a restore has made her the owner again.
+ */
 export function rememberSpaceState(delta: StateChanges, { key, value, dot, atMs }: Change): void {
   if (value === undefined || dot === undefined || !isStepDown(key)) return;
   const { spaceStates = [], owner }: SpacesMeta = delta.meta;
@@ -64,7 +68,7 @@ export function rememberSpaceState(delta: StateChanges, { key, value, dot, atMs 
   delta.setMeta<SpacesMeta>({ spaceStates: [...others, own].slice(-SPACE_STATES_MAX) });
 }
 
-/** Runs before the rows get their new versions. */
+/** Notes the lost roles and step-downs. Runs before the rows get their new versions. */
 export function keepLostMembership(delta: StateChanges, restored: Restored): void {
   for (const [key, fresh] of restored.fresh) {
     const isLost = (version: StoredVersion): boolean =>

@@ -30,8 +30,9 @@ export function linkRemovals(delta: StateChanges, groups: readonly Group[]): voi
 }
 
 /**
- * A step-down builds on the promotion of the successor, and the creator's own role on the
- * step-down. The emptying of a space builds on its lock, and a join on leaving.
+ * Links the steps that the servers accept only in order. To hand her space over, Ann makes Bob an
+ * admin, steps down as its owner, and can only then change her own role. A space is locked before
+ * it is emptied. And a user who leaves and joins again must not end up outside.
  */
 export function linkSpaceStates({ owner }: Meta, groups: readonly Group[]): void {
   const lastOfKey = new Map<string, Group>();

@@ -41,7 +41,7 @@ export function barUploadsAfterRemovals(delta: StateChanges, dropped: readonly C
     barUploads(delta, ({ file }) => spaceKeyOf(file.key)?.space === spaceKeyOf(key)?.space);
 }
 
-/** A damaged storage may have lost a removal, in any space. */
+/** A damaged storage may have lost a removal, in any space. So no unsent data of a space may go. */
 export function rejectAfterDamage(delta: StateChanges, error: Failure): void {
   const isData = (key: string): boolean =>
     spaceKeyOf(key) !== undefined && memberOf(key) === undefined;
@@ -50,7 +50,7 @@ export function rejectAfterDamage(delta: StateChanges, error: Failure): void {
   delta.setMeta({ files: delta.meta.files.map(bar) });
 }
 
-/** A copy that no longer follows the members of a space would never learn that its hold is over. */
+/** Rejects the held changes of a space that the copy drops. It would never see their hold end. */
 export function rejectHeld(delta: StateChanges, isDropped: (key: string) => boolean): void {
   const spaces = findHeldSpaces(delta);
   for (const [space, error] of spaces) {
@@ -60,7 +60,11 @@ export function rejectHeld(delta: StateChanges, isDropped: (key: string) => bool
   }
 }
 
-/** A push in flight may rely on membership that a restore has lost. That must be sent first. */
+/**
+ * The push in flight may have Ann's secret, while a restore has undone her removal of Bob. Taking
+ * the writer anew, with the same id, puts its changes back among the unsent ones. So the removal
+ * can go first, or hold them.
+ */
 export function cancelPushAfterReset(delta: StateChanges): void {
   const isLost = (key: string): boolean => delta.row(key).lost.length > 0;
   const isOpen = delta.unsentAccessChanges().length > 0 || [...delta.accessKeys()].some(isLost);

@@ -50,7 +50,8 @@ export function reviewMembership(delta: StateChanges, pulledKeys: Iterable<strin
       delta.setRow(key, { lost: delta.row(key).lost.filter((each) => each !== lost) });
       continue;
     }
-    // After a refusal, another attempt makes sense only when the members have changed.
+    // `send` sets `isReplaced`. If that change has left the outbox and the loss is still listed, it
+    // was refused. Another attempt then makes sense only when the members have changed.
     const isDue =
       !lost.isReplaced || (delta.row(key).changes.length === 0 && changed.has(at.space));
     if (isDue && lowersAccess(delta, loss) && maySend(delta, loss)) send(delta, loss);
@@ -79,6 +80,7 @@ function rankLoss({ at }: Loss): number {
   return at.path === STEPPED_DOWN ? 1 : 0;
 }
 
+/** Whether the device can forget a loss: the servers have it again, or a later decision. */
 function isSettled(delta: StateChanges, loss: Loss): boolean {
   const { key, at, lost } = loss;
   const { versions } = delta.row(key);
@@ -105,7 +107,7 @@ function isNewDecision(
   return isNew && (lost.isChoice === true || user !== memberOf(key));
 }
 
-/** A creator without a key is an admin. */
+/** The member's role in the cut. The creator of a space is an admin if their key has no value. */
 function roleNow(delta: StateChanges, { key, at }: Loss): Role | undefined {
   return weakestRole(delta.row(key).versions) ?? (memberOf(key) === at.owner ? "admin" : undefined);
 }
