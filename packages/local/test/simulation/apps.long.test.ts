@@ -36,6 +36,7 @@ it.each([
   [151_346, "a rescue needs a spare for a key that also has a lost version"],
   [157_024, "an older app repairs a record that has a nested field it does not know"],
   [168_417, "a restore brings back a half deleted record whose rescue was refused"],
+  [300_817, "the last request of a rescue arrives after a delete for good"],
 ])("seed %i, in which %s", async (seed) => {
   await expect(simulateApps(seed)).resolves.toBeDefined();
 });

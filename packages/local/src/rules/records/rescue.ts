@@ -10,7 +10,7 @@
 import { dotsEqual } from "@vclock/clock";
 import { planRescue, type RecordWrite } from "@vclock/protocol/internal";
 import { edit } from "../../device/outbox/edit.js";
-import { endNeedlessRescue } from "./write-back.js";
+import { endNeedlessRescue, isCopy } from "./write-back.js";
 import { isOfOwner } from "../../device/owner.js";
 import { hasHead, keyFinder } from "./collections.js";
 import type { StateChanges, Edit, Row, StoredVersion } from "../../device/state.js";
@@ -49,7 +49,10 @@ function isRescuer(
   const survivors = fields.map((key) => delta.row(key));
   const headNow = delta.row(head);
   const headBefore = before.get(head) ?? headNow;
-  const isClearing = headNow.versions.length === 0 && isBeingCleared(survivors, headBefore);
+  // A copy has an old time, which can be that of the head, although it was sent after the delete.
+  const hasLateCopy = fields.some((key) => before.get(key)?.changes.some(isCopy));
+  const isClearing =
+    headNow.versions.length === 0 && !hasLateCopy && isBeingCleared(survivors, headBefore);
   const hasOwnVersion = (row: Row): boolean => row.versions.some((each) => isOwn(delta, row, each));
   const isEditor = survivors.some(hasPendingEdit) || (!isClearing && survivors.some(hasOwnVersion));
   const hasSpares = headNow.lost.some(({ isSpare }) => isSpare);
