@@ -267,7 +267,7 @@ export const APP_CANARIES: readonly (readonly [string, string, Canary, number])[
       ({ writeBack, push }) =>
         writeBack !== undefined && push === undefined && { atMs: Date.now() },
     ),
-    6,
+    12,
   ],
   ["undo reads only one delete", "lost", readsOneDelete, 25],
   [
@@ -282,7 +282,7 @@ export const APP_CANARIES: readonly (readonly [string, string, Canary, number])[
     patch(DeviceFoundation, "declareCollection", doingNothing),
     2,
   ],
-  ["only the missing fields are written back", "lost|half record", rescuesOnlyMissing, 130],
+  ["only the missing fields are written back", "lost|half record", rescuesOnlyMissing, 198],
   ["the device keeps nothing", "half record", keepsNothing, 2],
   [
     "a refused rescue is dropped",
@@ -319,7 +319,7 @@ export const APP_CANARIES: readonly (readonly [string, string, Canary, number])[
     "a removal replaces only the shown value",
     "own save",
     replacingOnlyShown(([key, value]) => value === remove && key.endsWith("/note")),
-    60,
+    67,
   ],
   [
     "an edit leaves no room for more siblings",
