@@ -1,4 +1,4 @@
-/** How long a page pauses while its server cannot be reached. @see SPEC.md D-12 */
+/** How long a page pauses while its server cannot be reached. @see SPEC.md D-15 */
 import { setImmediate } from "node:timers/promises";
 import { LOOPBACK } from "@vclock/toolkit/ports";
 import { TcpLink } from "@vclock/toolkit/tcp-link";

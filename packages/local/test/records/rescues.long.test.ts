@@ -7,6 +7,7 @@ import { clientOf } from "../support/servers.js";
 import { all } from "../support/world.js";
 
 const HEAD = "a/cards/{1}";
+const POOR = { poor: { ...RIGHTS, storageBytes: 20_000 } };
 const DAY_MS = 86_400_000;
 
 test("a rescue keeps the title that the editor has not seen, and an undo all of them", async () => {
@@ -148,8 +149,7 @@ test("a backend that reads leaves the editor a minute, however old the edit is",
 });
 
 test("a rescue that is still unsent ends when another user deletes the edit", async () => {
-  const users = { poor: { ...RIGHTS, storageBytes: 20_000 } };
-  const { cluster, ann, device } = await startBoard({}, users);
+  const { cluster, ann, device } = await startBoard({}, POOR);
   const poor = await device("poor");
   await poor.sync().then(poor.goOffline);
   await poor.cards.update("1", { title: "rye" });
@@ -165,4 +165,38 @@ test("a rescue that is still unsent ends when another user deletes the edit", as
   for (const { id } of await poor.local.pending()) await poor.local.discard(id);
   await poor.sync();
   expect(await all((await clientOf(cluster.ports, "cy")).keys("a/"))).toEqual([]);
+});
+
+test("a rescue that fits the quota only in part has the shown values", async () => {
+  const { ann, bob, sync, part, device } = await startBoard({}, POOR);
+  await part();
+  await ann.cards.update("1", { assignee: "older".padEnd(12_000) });
+  await ann.sync();
+  await bob.cards.update("1", { assignee: "newer".padEnd(12_000) });
+  await sync();
+  const { assignee } = await ann.card();
+  const poor = await device("poor");
+  await poor.sync().then(poor.goOffline);
+  await poor.cards.update("1", { title: "rye" });
+  await ann.cards.delete("1", { forever: true });
+  await ann.sync().then(ann.goOffline).then(poor.sync).then(bob.sync);
+  expect(await bob.card()).toMatchObject({ title: "rye", assignee });
+});
+
+test("an undo that waits at the quota leaves the record in the trash", async () => {
+  const { ann, device, backend } = await startBoard({ oneKey: true }, POOR);
+  await ann.cards.update("1", { assignee: "x".repeat(30_000) });
+  await ann.cards.delete("1");
+  await ann.sync();
+  const poor = await device("poor");
+  await poor.sync();
+  await poor.cards.restore("1");
+  // Deletes pass a change that waits, in their order.
+  await poor.local.delete("a/last");
+  const isDone = async (): Promise<boolean> => {
+    const pending = await poor.local.pending();
+    return pending[0].error !== undefined && pending.every(({ key }) => key !== "a/last");
+  };
+  await expect.poll(isDone).toBe(true);
+  expect(await all((await backend()).list({ deleted: true }))).toMatchObject([{ id: "1" }]);
 });

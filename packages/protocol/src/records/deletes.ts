@@ -93,10 +93,7 @@ export function keptValues({ key, deletes, isOneKey }: AssembledRecord): KeptVal
 
 /**
  * Dates values for writing them back, and drops repeated ones. A request has each key only once, so
- * the siblings of a key come in rounds.
- *
- * The oldest sibling goes first. Servers date a write back by 90 days at most (R-18), so among
- * older values, the one that arrives last is shown.
+ * they come in rounds. The first has the latest value of each key, in case a later one is refused.
  */
 export function inRounds<V>(
   values: readonly DatedValue<V>[],
@@ -106,9 +103,9 @@ export function inRounds<V>(
   const latestFirst = [...values].sort((a, b) => b.atMs - a.atMs);
   for (const siblings of distinct(latestFirst, isEqual).values()) {
     let laterMs = Infinity;
-    for (const [at, { key, value, atMs }] of siblings.entries()) {
+    for (const [round, { key, value, atMs }] of siblings.entries()) {
       laterMs = Math.max(0, Math.min(atMs, laterMs) - MARGIN_MS);
-      (rounds[siblings.length - 1 - at] ??= []).push({ key, value, atMs: laterMs });
+      (rounds[round] ??= []).push({ key, value, atMs: laterMs });
     }
   }
   return rounds;

@@ -136,12 +136,12 @@ export function restore(table: Table, { id, record }: EditTarget): Change {
     if (now.state === "absent" || now.state === "broken") {
       if (!isCancelled) throw noRecord(now);
       // Another delete has removed the record for good meanwhile. This one had kept its values.
-      return { writes: planUndo(withLayout({ ...stored, reads: now.reads })) };
+      return { writes: planUndo(withLayout({ ...stored, reads: now.reads }), Date.now()) };
     }
     const done = (): void => noteSave(table, id);
-    if (keeps) return { writes: planKeep(withLayout(now)), done };
+    if (keeps) return { writes: planKeep(withLayout(now), Date.now()), done };
     const isAsBefore = isCancelled && now.state === "live";
-    return { writes: isAsBefore ? [] : planUndo(withLayout(now)), done };
+    return { writes: isAsBefore ? [] : planUndo(withLayout(now), Date.now()), done };
   };
   return { table, id, plan };
 }

@@ -63,7 +63,7 @@ function planAfterWrite(table: Table, now: Stored, earlier: Stored, written: Req
   const replaced = [...earlier.reads.values()].flatMap(({ key, versions }) =>
     versions.filter((each) => isReplaced(key, each)).map((each) => dated(key, each)),
   );
-  return planRescue(now, { values: valuesOfRecord(earlier), replaced });
+  return planRescue(now, { values: valuesOfRecord(earlier), replaced }, Date.now());
 }
 
 /** Does not wait, and ignores a refusal: a reader need not be allowed to write. */
@@ -89,7 +89,8 @@ export function rescueAfterRead(table: Table, stored: Stored): void {
   } else if (waitMs === 0) {
     const rescue = async (transaction: Transaction): Promise<void> => {
       const now = await readRecord(transaction, table.prefix, stored.id);
-      await store(transaction, planRescue(now, { values: valuesOfRecord(stored), replaced: [] }));
+      const before = { values: valuesOfRecord(stored), replaced: [] };
+      await store(transaction, planRescue(now, before, Date.now()));
     };
     void source.transact(rescue, [stored.key]).catch(failureOf);
   }

@@ -4,6 +4,7 @@
  *
  * @see SPEC.md C-4, D-7
  */
+import { mayBeHead } from "@vclock/protocol/internal";
 import { listIn } from "../../device/group-by.js";
 import type { Group } from "../../device/rules.js";
 import type { Change, StateChanges } from "../../device/state.js";
@@ -27,6 +28,27 @@ export function linkRecords(
     for (const { key } of group.changes) {
       lastOfKey.set(key, group);
       for (const head of possibleHeads(key)) listIn(fieldsSince, head).push(group);
+    }
+  }
+  linkUndos(groups);
+}
+
+/**
+ * An undo of several groups removes the deletes in its last one, which needs no room. If that
+ * passed the others at the quota, and Bob then discarded them, the record would be gone from the
+ * trash too.
+ */
+function linkUndos(groups: readonly Group[]): void {
+  const lastUndo = new Map<string, Group>();
+  for (const group of groups) {
+    for (const { key, value, writeBack } of group.changes) {
+      const isUndo = writeBack?.by === "undo";
+      if (!isUndo && value !== undefined) continue;
+      for (const head of isUndo ? [key, ...possibleHeads(key)].filter(mayBeHead) : [key]) {
+        const earlier = lastUndo.get(head);
+        if (earlier !== undefined && earlier !== group) group.buildsOn.add(earlier);
+        if (isUndo) lastUndo.set(head, group);
+      }
     }
   }
 }

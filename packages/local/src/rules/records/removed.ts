@@ -84,7 +84,8 @@ export function recordBefore(delta: StateChanges, pulled: PulledRecord): Before 
       ? versions
       : lost.flatMap((each) => (each.isSpare ? each.version : []));
   });
-  // The removals of a delete are no save. That of a record without a head has only removals.
+  // If Bob has deleted the record, his removals of its fields are no save, and Cat's edit needs
+  // them back. A delete changes the head, unless the record had none.
   const { versions, changes } = rowOf(pulled.head);
   const mayBeDelete = versions.length === 0 || changes.some(isDeleteOfHead);
   const fields = mayBeDelete ? [] : pulled.keys.filter((key) => key !== pulled.head);

@@ -114,6 +114,7 @@ function rescue(
   const toEdit = ({ key, value, context, writtenAtMs = nowMs }: RecordWrite): Edit => {
     return { key, value: encodeValue(value), atMs: writtenAtMs, context, writeBack: { by } };
   };
-  for (const writes of planRescue(recordNow(delta, record, nowMs), recordBefore(delta, record)))
+  const now = recordNow(delta, record, nowMs);
+  for (const writes of planRescue(now, recordBefore(delta, record), nowMs))
     edit(delta, writes.map(toEdit));
 }

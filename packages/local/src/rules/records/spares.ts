@@ -41,7 +41,6 @@ export function keepSparesAfterPull(
 export function keepSpares(delta: StateChanges, record: PulledRecord, nowMs: number): void {
   const values = removedValues(recordNow(delta, record, nowMs), recordBefore(delta, record).values);
   const removed = inRounds(values)
-    .reverse()
     .flat()
     .filter(({ key }) => isEmpty(delta.row(key)) && !isBeingRemoved(delta, record.head, key))
     .map(({ key, value, atMs }) => ({ key, value: encodeValue(value), atMs }));

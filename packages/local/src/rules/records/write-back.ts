@@ -43,8 +43,10 @@ export function isCopy(change: Edit): boolean {
 }
 
 /**
- * Adds the values of one record, or one other value. The first value of each key is in the first
- * round.
+ * Adds the values of one record, or one other value. A group can have each key only once, so
+ * further values of a key follow in further groups.
+ *
+ * @param edits with the latest value of each key first
  */
 export function queueWriteBack(delta: StateChanges, edits: readonly Edit[]): void {
   const rounds: Edit[][] = [];

@@ -24,7 +24,7 @@ import {
   type Requests,
   type Seen,
   type StoredRecord,
-  withWriteBack,
+  planWriteBack,
   writeOf,
 } from "./writes.js";
 
@@ -76,12 +76,13 @@ function contextOfHead(now: StoredRecord, field: string = now.key): CausalContex
 }
 
 /** Writes back all that the deletes have kept and the record lacks, and removes the deletes. */
-export function planUndo(now: StoredRecord): Requests {
+export function planUndo(now: StoredRecord, nowMs: number): Requests {
   const live = liveValues(now);
   const kept = keptValues(now);
   const isMissing = ({ key, value }: DatedValue): boolean =>
     !live.some((each) => each.key === key && isSameData(each.value, value));
-  return withoutDeletes(now, now.state === "live" ? kept.filter(isMissing) : [...live, ...kept]);
+  const back = now.state === "live" ? kept.filter(isMissing) : [...live, ...kept];
+  return withoutDeletes(now, planWriteBack(back, { nowMs }));
 }
 
 /**
@@ -89,19 +90,19 @@ export function planUndo(now: StoredRecord): Requests {
  * its rescue, it shows the deleted content with the surviving edits on top, so that is what is
  * written.
  */
-export function planKeep(now: StoredRecord): Requests {
+export function planKeep(now: StoredRecord, nowMs: number): Requests {
   if (now.state === "live") return withoutDeletes(now, []);
   const live = liveValues(now);
   const isCovered = ({ key, wasShown }: KeptValue): boolean =>
     wasShown && live.some((each) => each.key === key);
-  return withoutDeletes(now, [...live, ...keptValues(now).filter((each) => !isCovered(each))]);
+  const back = [...live, ...keptValues(now).filter((each) => !isCovered(each))];
+  return withoutDeletes(now, planWriteBack(back, { nowMs }));
 }
 
 /** The deletes go last, because they have the values if a request before that fails. */
-function withoutDeletes(now: StoredRecord, back: readonly DatedValue[]): Requests {
+function withoutDeletes(now: StoredRecord, requests: Requests): Requests {
   const context = contextCovering(now, now.key, isDelete(now));
   const removal = writeOf(now.key, undefined, context);
-  const requests = withWriteBack(back, []);
   const last = requests.at(-1) ?? [];
   const earlier = requests.slice(0, -1);
   const head = last.find(({ key }) => key === now.key);
@@ -109,7 +110,7 @@ function withoutDeletes(now: StoredRecord, back: readonly DatedValue[]): Request
   // A head with content must not replace the deletes. It would get their time, and hide an
   // edit that Bob made before them.
   if (head.value !== true) return [...requests, removal];
-  return [...earlier, last.map((each) => (each === head ? { ...head, context } : each))];
+  return [...earlier, [...last.filter((each) => each !== head), { ...head, context }]];
 }
 
 function isDelete({ deletes }: StoredRecord): (value: unknown) => boolean {

@@ -27,7 +27,7 @@ import {
   type Requests,
   type Seen,
   type StoredRecord,
-  withWriteBack,
+  planWriteBack,
   writeOf,
 } from "./writes.js";
 
@@ -119,7 +119,10 @@ export function planEdit(now: StoredRecord, change: RecordEdit): Requests {
   }
   const isReplaced = ({ key, value }: DatedValue): boolean =>
     byKey.some((each) => each.key === key && (each.replaces(value) || among(each.values)(value)));
-  return withWriteBack([...back.filter((each) => !isReplaced(each)), ...later], first);
+  return planWriteBack([...back.filter((each) => !isReplaced(each)), ...later], {
+    first,
+    nowMs: change.nowMs,
+  });
 }
 
 /** All values of a record that has no head: from its deletes, or else those that the user saw. */

@@ -11,7 +11,7 @@ import { packValue } from "../../msgpack/pack-value.js";
 import { type DatedValue, keptValues, liveValues } from "../deletes.js";
 import { isSameData } from "../field-values.js";
 import type { AssembledRecord } from "../layout.js";
-import { type RecordWrite, type Requests, withWriteBack } from "./writes.js";
+import { type RecordWrite, type Requests, planWriteBack } from "./writes.js";
 
 /** What a rescuer knows of the time before the record lost its head. */
 export interface Before {
@@ -25,11 +25,11 @@ export interface Before {
  * Writes the head and all fields, even those that have survived: another delete may be removing
  * them. The copies replace nothing, so the survivors keep their authors.
  */
-export function planRescue(now: AssembledRecord, before: Before): Requests {
+export function planRescue(now: AssembledRecord, before: Before, nowMs: number): Requests {
   if (now.state !== "edited" && now.state !== "broken") return [];
   const missing = missingValues(now, before);
   if (!missing.some(({ key }) => key === now.key)) return [];
-  return withWriteBack([...liveValues(now), ...missing], [], { bytesOf });
+  return planWriteBack([...liveValues(now), ...missing], { nowMs, bytesOf });
 }
 
 /** The values to write back into a record that has no head. */

@@ -23,7 +23,9 @@ export interface SplitOptions<Write> {
   readonly bytesOf?: (write: Write) => number;
 }
 
-/** @returns requests that must be sent one after the other. The last is filled first */
+/**
+ * @returns requests to send one after the other. The last has the head, and all that fits beside it
+ */
 export function splitRecord<Write extends { readonly key: string }>(
   writes: readonly Write[],
   { keysMax = GROUP_KEYS_MAX, bytesOf = () => 0 }: SplitOptions<Write> = {},

@@ -40,17 +40,30 @@ export interface Seen {
 }
 
 /**
- * Adds values with their old times to a request. They replace nothing.
- * @param first the user's own writes, if there are any
+ * Servers date a write back by 90 days at most (R-18). The rest is for a device that stays offline.
  */
-export function withWriteBack(
+const OLD_MS = 60 * 24 * 3_600_000;
+
+interface WriteBackOptions extends SplitOptions<RecordWrite> {
+  readonly nowMs: number;
+  /** The user's own writes, which go into the first request. */
+  readonly first?: readonly RecordWrite[];
+}
+
+/** The requests that write values back with their old times. They replace nothing. */
+export function planWriteBack(
   values: readonly DatedValue[],
-  first: readonly RecordWrite[],
-  options?: SplitOptions<RecordWrite>,
+  { nowMs, first = [], ...options }: WriteBackOptions,
 ): Requests {
+  const rounds = inRounds(values);
+  // Of two values that are too old for their times, the one that arrives last is shown. So the
+  // latest is sent once more.
+  const inConflict = new Set(rounds[1]?.map(({ key }) => key));
+  const again = rounds[0]?.filter(({ key, atMs }) => inConflict.has(key) && atMs < nowMs - OLD_MS);
+  if (again?.length) rounds.push(again);
   const taken = new Set(first.map(({ key }) => key));
   const requests: RecordWrite[][] = [[...first]];
-  for (const [round, all] of inRounds(values).entries()) {
+  for (const [round, all] of rounds.entries()) {
     for (const { key, value, atMs } of all) {
       const write: RecordWrite = { key, value, context: CausalContext.empty, writtenAtMs: atMs };
       (requests[round + Number(taken.has(key))] ??= []).push(write);
