@@ -5,7 +5,7 @@
  * @packageDocumentation
  */
 export * from "./records/api.js";
-export { newId } from "./records/write/changes.js";
+export { newId } from "./records/model/ids.js";
 export { collection, transact } from "./records/collection.js";
 export type * from "./records/follow/api.js";
 export { followRecords } from "./records/follow/follow.js";

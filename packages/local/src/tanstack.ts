@@ -9,7 +9,8 @@ import { InvalidOptionError } from "@vclock/sdk";
 import { checkOptions } from "./check-options.js";
 import type { LocalCollection, StoredRecord } from "./records/api.js";
 import { apply, applyBatch, type Change } from "./records/write/apply.js";
-import { insert, remove } from "./records/write/changes.js";
+import { remove } from "./records/write/changes.js";
+import { insert } from "./records/write/insert.js";
 import { targetOfId, targetOfRecord } from "./records/write/target.js";
 import { update } from "./records/write/update.js";
 import type { Records } from "./records/collection.js";
@@ -144,8 +145,9 @@ class Adapter {
   }
 
   /**
-   * To check that an update keeps the key, TanStack asks for that of the row, and then for that of
-   * its edited copy. Nothing else links the two once it has merged the mutations of a transaction.
+   * Also passes the source of a row on to its edited copy. In each update, TanStack calls this for
+   * the row and then for the copy, to check that the key stays. That is the only link between the
+   * two: if a transaction edits a row twice, its one mutation no longer says what the user saw.
    */
   keyOf(row: { readonly id: string }): string {
     const source = this.#sources.get(row);
@@ -175,7 +177,8 @@ class Adapter {
     // TanStack DB 0.9 does not start the sync for a mutation.
     if (this.#syncing === undefined) rows.startSyncImmediate();
     await this.#syncing?.live.settled();
-    // It also keeps an optimistic row until the sync commits, even if nothing has changed.
+    // TanStack shows an optimistic row until the next commit of the sync. An edit that stores
+    // nothing would cause none, so this commits an empty one.
     this.#syncing?.params.begin();
     void this.#syncing?.params.commit();
   }

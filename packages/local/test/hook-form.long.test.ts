@@ -111,3 +111,20 @@ test("follows a nested key that has a dot", async () => {
   now.form.setValue("votes.ann", 5);
   await stored({ votes: { "bob@a.example": 2, ann: 5 } });
 });
+
+test("erased letters are no edits, and the input then shows another user's title", async () => {
+  const more = ({ register }: UseFormReturn) => h("input", register("note"));
+  const { cards, now, input, stored } = await openForm({}, { autosave: false, more });
+  now.form.setValue("title", "breads");
+  now.form.setValue("note", "x");
+  await cards.update("1", { title: "toast", note: "soon" });
+  await eventually(() => expect(now.draft.record).toMatchObject({ title: "toast" }));
+  now.form.setValue("title", "bread");
+  now.form.setValue("note", "");
+  await eventually(() =>
+    expect([input("title").value, input("note").value]).toEqual(["toast", "soon"]),
+  );
+  now.form.setValue("done", true);
+  await now.draft.save();
+  await stored({ title: "toast", note: "soon", done: true });
+});

@@ -59,6 +59,17 @@ describe.each(SETUPS)("with the $version version, oneKey $oneKey", ({ db, oneKey
     return { local, cards, rows, errors, edit };
   }
 
+  test("a letter that a transaction types and erases hides no other title", async () => {
+    const { cards, rows } = await appOf(await open());
+    await rows.insert({ id: "1", title: "bread" }).isPersisted.promise;
+    const transaction = db.createTransaction({ mutationFn: commit, autoCommit: false });
+    for (const fields of [{ title: "breads" }, { title: "bread" }, { assignee: "ann" }])
+      transaction.mutate(() => rows.update("1", (card) => void Object.assign(card, fields)));
+    await cards.update("1", { title: "toast" });
+    await transaction.commit();
+    expect(await cards.get("1")).toEqual({ id: "1", title: "toast", assignee: "ann" });
+  });
+
   async function alone(card: Card, options?: Options) {
     const app = await appOf(await open(), options);
     await app.rows.insert({ id: "1", ...card }).isPersisted.promise;

@@ -77,7 +77,8 @@ export interface Rules {
   beforeSettle(delta: StateChanges, change: Change): void;
   /**
    * The servers have refused a push of only this group, and it cannot wait for room in the quota.
-   * The hook must `reject` it, and may reject others.
+   * The hook must `reject` it, or change it so that it may pass. It may reject others too. If a key
+   * has too many siblings, the device has pulled them first.
    */
   rejectRefused(delta: StateChanges, group: readonly Change[], error: Failure): void;
   /**
@@ -131,6 +132,8 @@ export interface ChangeTraits {
    * at the quota. The servers store nothing under its key, so the copy must not keep its value.
    */
   readonly asksForAccess?: boolean;
+  /** A pull may make it needless, so after connecting, the device pulls before it pushes. */
+  readonly awaitsPull?: boolean;
   /** It fails at the quota, instead of waiting for room in front of the user's changes. */
   readonly failsAtQuota?: boolean;
 }

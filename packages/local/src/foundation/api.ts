@@ -7,6 +7,7 @@
  */
 import type { Dot, VersionVector } from "@vclock/clock";
 import type { Value } from "@vclock/protocol";
+import type { RecordWrite } from "@vclock/protocol/internal";
 import type { LocalWriteOptions, LocalWritten } from "../api.js";
 import type { Range } from "../device/key-order.js";
 import type { LostRole } from "../rules/spaces/review.js";
@@ -151,6 +152,11 @@ export interface Transaction {
   ): Promise<readonly LocalWritten[]>;
   /** Takes back the delete of a record, if it was never sent. @returns whether it did */
   cancelDelete(head: string): Promise<boolean>;
+  /**
+   * Takes back an edit that was never sent, if this write would only undo it.
+   * @returns whether it did, so that the write is needless
+   */
+  cancelEdit(write: RecordWrite): Promise<boolean>;
   /**
    * Lets reads, and transactions of other scopes, go first. Call it before you await the app's
    * code, which may be slow or read the copy.

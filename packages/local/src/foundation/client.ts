@@ -90,6 +90,7 @@ function transactionsOf(client: PagedClient): Transactional {
       page: (range, limit) => turn.ready.then(() => client.page(range, limit)),
       write: (writes, options) => writeAll([[writes]], options),
       writeAll,
+      cancelEdit: () => Promise.resolve(false),
       cancelDelete: () => Promise.resolve(false),
       stepAside: turn.stepAside,
     };

@@ -12,10 +12,11 @@ import { fitsOneRequest } from "../device/outbox/check.js";
 import { withdraw } from "../device/outbox/discard.js";
 import { isHeld } from "../device/outbox/holds.js";
 import { type Undone, undoneIn } from "../device/outbox/traces.js";
-import type { StateChanges } from "../device/state.js";
+import { StateChanges } from "../device/state.js";
 import { versionsOf } from "../device/view.js";
 import { type Page, Reader } from "../query/reader.js";
 import { listLost, resendVersions } from "../rules/lost.js";
+import { cancelEdit, findErasedEdit } from "../rules/records/cancel-edit.js";
 import { cancelDelete } from "../rules/records/cancel-delete.js";
 import { declareCollection, needsDeclaring } from "../rules/records/collections.js";
 import { rescueAsBystander } from "../rules/records/rescue.js";
@@ -268,6 +269,10 @@ export class DeviceFoundation implements Foundation {
       write: (writes, options) => this.#writer.write(turn, [writes], options),
       writeAll: (sequences, options) => this.#writer.write(turn, sequences.flat(), options),
       cancelDelete: (head) => this.#writer.step(turn, (delta) => cancelDelete(delta, head), "free"),
+      // An autosave asks at each keystroke, so the usual answer must not cost a step.
+      cancelEdit: async (write) =>
+        findErasedEdit(new StateChanges(this.engine.state), write) !== undefined &&
+        this.#writer.step(turn, (delta) => cancelEdit(delta, write), "free"),
       stepAside: turn.stepAside,
     };
   }

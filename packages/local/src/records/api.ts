@@ -34,6 +34,12 @@ export interface CollectionOptions<T, Input = T> {
    * servers enforce this if their access file has the rule `{ "write": "author" }` for the prefix.
    */
   readonly authors?: boolean | undefined;
+  /**
+   * Whether reads never write. By default, a read that finds a record which one user has deleted
+   * while another has edited it may write its fields back, under the reader's name. Changes such as
+   * `update` work either way.
+   */
+  readonly neverWrites?: boolean | undefined;
   /** How long a deleted record can be restored; default 30 days. */
   readonly undoMs?: number | undefined;
   /** Called when a read leaves out a record. By default, it prints a warning. */
@@ -128,6 +134,13 @@ export interface RecordQuery<T> {
   readonly orderBy?: (keyof T & string) | ((record: StoredRecord<T>) => unknown) | undefined;
   /** Selects the deleted records that can be restored, in place of the others. */
   readonly deleted?: boolean | undefined;
+  /**
+   * Only for `list`. It gets the id of each record before `where` does. If it returns `true`, the
+   * listing ends before that record. So a long search can pause, and continue with `after`.
+   */
+  readonly stopsAt?: ((id: string) => boolean) | undefined;
+  /** Takes the place of the collection's option `neverWrites`, for this query. */
+  readonly neverWrites?: boolean | undefined;
 }
 
 /** Also selects the records that fail the schema. */

@@ -15,7 +15,9 @@ import type {
   RecordTransaction,
 } from "./api.js";
 import { apply, applySeparately, type Change } from "./write/apply.js";
-import { insert, newId, purge, remove, restore, upsert } from "./write/changes.js";
+import { purge, remove, restore } from "./write/changes.js";
+import { insert, upsert } from "./write/insert.js";
+import { newId } from "./model/ids.js";
 import { idIn, isForeign } from "./model/authors.js";
 import { type AnyRecord, decode, fieldVersion } from "./model/decode.js";
 import { openDraft } from "./draft/draft.js";
@@ -207,6 +209,8 @@ export class Records {
 
   live(listener: Listener, given: Query = {}): LiveQuery {
     checkQuery(this.table, given);
+    if (given.stopsAt !== undefined)
+      throw new InvalidOptionError("stopsAt works only with list", { hint: "Use where or limit." });
     const query = { ...given };
     if (query.orderBy === undefined) return new LiveQuery(this.table, query, listener);
     let shown: readonly AnyRecord[] | undefined;

@@ -1,6 +1,7 @@
 /**
  * Keeps the result of a query current. It reads only as many records as the limit needs, and after
- * a change only those that changed.
+ * a change only those that changed. If Bob ticks one of 10,000 todos, Ann's list decodes that one,
+ * and the others stay the same objects, so that React does not render them again.
  */
 import { headKey, recordIdOf } from "@vclock/protocol/internal";
 import { InvalidOptionError } from "@vclock/sdk";

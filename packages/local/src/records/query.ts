@@ -1,5 +1,9 @@
-/** Which records a query selects, and in which order. */
-import { type Fields, isPlainObject, own } from "@vclock/protocol/internal";
+/**
+ * Which records a query selects, and in which order. There are no indexes: for
+ * `{ where: (todo) => !todo.done, limit: 20 }`, records are decoded in the order of their keys
+ * until 20 have matched. With `orderBy`, all are read first.
+ */
+import { type Fields, own } from "@vclock/protocol/internal";
 import { InvalidOptionError } from "@vclock/sdk";
 import { checkCount } from "@vclock/sdk/internal";
 import { checkOptions } from "../check-options.js";
@@ -12,13 +16,6 @@ import { type Table, warn, warnOfPath } from "./model/table.js";
 
 export interface Query extends RecordQuery<Fields> {
   readonly includeInvalid?: boolean | undefined;
-  /**
-   * Gets the id of each record that `list` looks at, selected or not. If it returns true, the
-   * listing ends before that record. The dashboard searches in steps with it.
-   */
-  readonly stopsAt?: ((id: string) => boolean) | undefined;
-  /** Skips the rescue by a reader. A tool would write it under the name of its operator. */
-  readonly neverWrites?: boolean | undefined;
 }
 
 /** @throws {InvalidOptionError | InvalidKeyError} */
@@ -32,10 +29,15 @@ export function checkQuery(table: Table, query: Query): void {
     "orderBy",
     "deleted",
     "includeInvalid",
+    "stopsAt",
+    "neverWrites",
   ];
-  const ofTools = { stopsAt: undefined, neverWrites: undefined };
-  checkOptions(isPlainObject(query) ? { ...query, ...ofTools } : query, ...known);
-  const { limit, id, after, orderBy, where } = query;
+  checkOptions(query, ...known);
+  const { limit, id, after, orderBy, where, stopsAt, neverWrites = false } = query;
+  if (typeof neverWrites !== "boolean")
+    throw new InvalidOptionError("neverWrites must be true or false");
+  if (stopsAt !== undefined && typeof stopsAt !== "function")
+    throw new InvalidOptionError("stopsAt must be a function that gets the id of a record");
   if (where !== undefined && where !== null && typeof where !== "function")
     throw new InvalidOptionError("where must be a function, such as (todo) => !todo.done");
   if (limit !== undefined) checkCount(limit, "limit");
@@ -64,7 +66,7 @@ export function readPage(
 /** The record, if the query selects it. */
 export async function select(
   table: Table,
-  { where, deleted, includeInvalid, neverWrites }: Query,
+  { where, deleted, includeInvalid, neverWrites = table.neverWrites }: Query,
   stored: Stored,
   readAt: number,
   earlier?: EditBase,

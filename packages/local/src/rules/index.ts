@@ -7,6 +7,8 @@ import type { Rules } from "../device/rules.js";
 import { type Change, isLibraryWriteBack } from "../device/state.js";
 import { keepLost, resend } from "./lost.js";
 import type { RecordsMeta } from "./records/collections.js";
+import { dropDefaultsAfterPull } from "./records/defaults.js";
+import { replaceEqualSiblings } from "./records/equal-siblings.js";
 import { linkRecords } from "./records/order.js";
 import { RowsOfRecords } from "./records/removed.js";
 import { rescueAfterPull } from "./records/rescue.js";
@@ -40,6 +42,7 @@ export const RULES: Rules = {
   findHolds,
 
   afterPull(delta, { keys, replaced, sent, shouldResend, nowMs }) {
+    dropDefaultsAfterPull(delta);
     const records = new RowsOfRecords(delta.meta);
     for (const [key, row] of replaced) records.add(key, row);
     records.addArrived(delta, sent);
@@ -62,6 +65,7 @@ export const RULES: Rules = {
   afterReceipt: dropAfterLock,
   beforeSettle: rememberSpaceState,
   rejectRefused(delta, group, refusal) {
+    if (refusal.detail === "in-conflict" && replaceEqualSiblings(delta, group)) return;
     const first = group[0] as Change;
     const error = explainRefusal(first, refusal);
     reject(delta, group, first.isRetry ? { ...error, detail: "maybe-applied" } : error);

@@ -13,6 +13,7 @@ import {
   type StateChanges,
   type StoredVersion,
 } from "../device/state.js";
+import { isDefault } from "./records/defaults.js";
 import { isRescue } from "./records/write-back.js";
 import { goesAlone, goesFirst, isJoin, isRemoval, isRestriction } from "./spaces/changes.js";
 
@@ -28,6 +29,7 @@ export function classifyChange(delta: StateChanges, change: Change): ChangeTrait
     // If Bob discards one of his edits of a deleted card, another may still need the rescue. If
     // none does, `takeOutOfWriteBack` ends it.
     outlivesDiscards: isRescue(change),
+    awaitsPull: isDefault(change),
     failsAtQuota: isLibraryWriteBack(change) && !isRestriction(change),
   };
   if (!isMembership(key) && !isJoin(change)) return ofAnyKey;

@@ -1,10 +1,11 @@
 /** Records and fields that have a value before anybody stores one. @see SPEC.md C-8 */
-import { describe, expect, test } from "vitest";
+import { randomBytes } from "node:crypto";
+import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { z } from "zod";
-import { collection } from "../../src/records.js";
-import { cardsOf, LAYOUTS, MERGE, startBoard } from "../support/cards.js";
+import { collection, transact } from "../../src/records.js";
+import { cardsOf, LAYOUTS, MERGE, startBoard, warnings } from "../support/cards.js";
 import { conflictsOf } from "../support/records.js";
-import { all, open } from "../support/world.js";
+import { all, open, openLinked } from "../support/world.js";
 
 describe.each(LAYOUTS)("with %o", (layout) => {
   test("defaults never hide a choice", async () => {
@@ -43,6 +44,16 @@ test("an upsert on a new device stores no default over a choice", async () => {
   expect(await cy.cards.get("2")).toEqual({ id: "2", title: "milk", labels: ["mine"] });
 });
 
+test("a choice that equals the default of an unsent upsert is stored", async () => {
+  const { ann, bob, sync, part } = await startBoard();
+  await part();
+  await ann.cards.insert({ id: "2", title: "milk", labels: ["mine"] });
+  await bob.cards.upsert({ id: "2", title: "milk" });
+  await bob.cards.update("2", { labels: [] });
+  await sync();
+  expect(conflictsOf(await ann.cards.get("2"))).toEqual({ labels: [[], ["mine"]] });
+});
+
 test("a choice that equals the default is stored", async () => {
   const { ann, bob, sync, part } = await startBoard({ defaults: { me: { title: "light" } } });
   await part();
@@ -74,4 +85,64 @@ test("an edit of the defaults hides nothing of a record that was inserted as one
   expect(conflictsOf(await ann.cards.get("me"))).toEqual({ title: ["blue", "dark"] });
   await ann.cards.update("me", { assignee: undefined });
   expect(await ann.cards.get("me")).not.toHaveProperty("assignee");
+});
+
+describe("an upsert of a new record", () => {
+  const schema = z.object({
+    title: z.string(),
+    theme: z.string().default("light"),
+    createdAt: z.date().default(() => new Date()),
+  });
+
+  test.each(LAYOUTS)("stores its defaults once, with %o", async (layout) => {
+    vi.useFakeTimers({ toFake: ["Date"] });
+    onTestFinished(() => void vi.useRealTimers());
+    const notes = collection(await open(), "a/", { schema, ...layout });
+    const createdAt = new Date();
+    await notes.upsert({ id: "1", title: "bread" });
+    vi.setSystemTime(Date.now() + 1_000);
+    expect(await notes.get("1")).toEqual({ id: "1", title: "bread", theme: "light", createdAt });
+  });
+
+  test.each(["has synced before", "is new"])(
+    "on a device that %s hides no value of the servers",
+    async (kind) => {
+      const { ann, cluster } = await startBoard();
+      const cy = await openLinked(cluster.ports[0], { token: "cy" }, kind !== "is new");
+      if (kind !== "is new") await cy.sync().then(cy.goOffline);
+      const [anns, cys] = [ann, cy].map(({ local }) => collection(local, "a/notes/", { schema }));
+      const note = { id: "1", title: "bread", theme: "dark", createdAt: new Date(5) };
+      await anns.insert(note);
+      // A first sync of several pages leaves time for a push.
+      for (let at = 0; at < 6; at++) await ann.local.update(`a/large/${at}`, randomBytes(500_000));
+      await ann.sync();
+      for (const id of ["1", "2"]) await cys.upsert({ id, title: "bread" });
+      const fresh = await cys.get("2");
+      await cy.sync().then(ann.sync);
+      for (const notes of [anns, cys]) expect(await all(notes.list())).toEqual([note, fresh]);
+    },
+  );
+});
+
+describe("a schema's default for id", () => {
+  const notesWith = async (id: z.ZodType<string>) =>
+    collection(await open(), "a/", { schema: z.object({ id, title: z.string() }) });
+
+  test("gives a new record its id", async () => {
+    const notes = await notesWith(z.string().default(() => `note-${Math.random()}`));
+    const inserted = await notes.insert({ title: "a" });
+    const other = await transact((tx) => tx.insert(notes, { title: "b" }));
+    await notes.insert({ id: "own", title: "c" });
+    expect([inserted.id, other].map((id) => id.slice(0, 5))).toEqual(["note-", "note-"]);
+    expect(await notes.get(inserted.id)).toEqual(inserted);
+    expect(await notes.get("own")).toEqual({ id: "own", title: "c" });
+  });
+
+  test.each(["", "new"])("warns if it is always %j, and inserts still work", async (id) => {
+    const warned = warnings();
+    const notes = await notesWith(z.string().default(id));
+    await notes.insertMany([{ title: "a" }, { title: "b" }]);
+    expect(await all(notes.list())).toHaveLength(2);
+    expect(warned).toEqual([expect.stringContaining("the schema's id is not used")]);
+  });
 });

@@ -13,7 +13,7 @@ const stored = async (local: Local) =>
 describe.each(LAYOUTS)("with %o", (layout) => {
   test("a newer app's fields stay at any depth, in updates and in resolve", async () => {
     const { ann, bob, sync, part } = await startBoard(layout);
-    const step = z.object({ text: z.string() });
+    const step = z.object({ id: z.number(), text: z.string() });
     const Old = Card.extend({ steps: z.array(step).optional() });
     const New = Card.extend({
       details: z.object({ priority: z.number(), sprint: z.number() }),
@@ -25,8 +25,8 @@ describe.each(LAYOUTS)("with %o", (layout) => {
     );
     const current = collection(ann.local, "a/x/", { schema: New, ...layout });
     const steps = [
-      { text: "a", owner: "ann" },
-      { text: "b", owner: "bob" },
+      { id: 1, text: "a", owner: "ann" },
+      { id: 2, text: "b", owner: "bob" },
     ];
     await current.insert({
       id: "1",
@@ -35,7 +35,12 @@ describe.each(LAYOUTS)("with %o", (layout) => {
       details: { priority: 1, sprint: 7 },
       steps,
     });
-    await old.update("1", { steps: [{ text: "b" }, { text: "edited" }] });
+    await old.update("1", {
+      steps: [
+        { id: 2, text: "b" },
+        { id: 1, text: "edited" },
+      ],
+    });
     await sync().then(part);
     await old.update("1", { details: { priority: 2 } });
     await also.update("1", { details: { priority: 3 } });
@@ -47,7 +52,7 @@ describe.each(LAYOUTS)("with %o", (layout) => {
       labels: [],
       color: "red",
       details: { priority: 4, sprint: 7 },
-      steps: [steps[1], { text: "edited", owner: "ann" }],
+      steps: [steps[1], { id: 1, text: "edited", owner: "ann" }],
     });
   });
 

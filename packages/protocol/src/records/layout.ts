@@ -19,6 +19,12 @@ import { spaceKeyOf } from "../base/space-key.js";
 /** The end of a head, and the start of a reserved name. */
 const BEFORE_PART = "}/$";
 
+/**
+ * The time that a device gives a schema's default in an upsert. It is older than any edit, and
+ * differs from the 0 of a value whose time is unknown. Servers date it back as far as they can.
+ */
+export const DEFAULT_WRITTEN_AT_MS = 1;
+
 export type Fields = Readonly<Record<string, unknown>>;
 
 /**

@@ -2,8 +2,9 @@
  * Sends the outbox, one push at a time, and decides what each error means.
  * @see SPEC.md D-3, D-7
  */
+import { VersionVector } from "@vclock/clock";
 import type { Receipt, WriteReply } from "@vclock/protocol";
-import { refusesReserved } from "@vclock/protocol/internal";
+import { isWithin, refusesReserved } from "@vclock/protocol/internal";
 import { isFinal } from "../failure.js";
 import { type Meta, timeOf } from "../meta.js";
 import { isBatch } from "../outbox/batch.js";
@@ -14,7 +15,7 @@ import { inFlight, nextPush, type Push, type PushOptions } from "../outbox/push.
 import { nextAttempt, type Round } from "../outbox/quota.js";
 import { refused, splitBatch } from "../outbox/refusal.js";
 import { mayActFor } from "../owner.js";
-import type { StateChanges, Failure } from "../state.js";
+import { type Failure, StateChanges } from "../state.js";
 import type { Connection } from "./connection.js";
 import { Backoff, type Core } from "./core.js";
 import { type Connector, SIGNED_OUT } from "./connector.js";
@@ -57,6 +58,9 @@ interface Sent extends Transmission<WriteReply> {
  *
  * After a refusal at the quota, `#round` is set. The states are the same, but `outbox/quota.ts`
  * chooses the pushes, until it has tried all that may fit.
+ *
+ * After a refusal for too many siblings, `#siblingsPull` is set. The push is repeated until that
+ * pull is installed, and only then does its refusal count.
  */
 export class Pusher {
   error: Failure | undefined;
@@ -82,6 +86,8 @@ export class Pusher {
   #deniedOn: Connection | undefined;
   /** Set while the device looks for what may pass a change that has exceeded the quota. */
   #round: Round | undefined;
+  /** The last push that was refused for too many siblings, and the ticket of the pull after it. */
+  #siblingsPull: { readonly push: number; readonly ticket: number } | undefined;
 
   constructor(core: Core, connector: Connector, puller: Puller) {
     this.#core = core;
@@ -115,7 +121,7 @@ export class Pusher {
     }
     if (connection !== undefined) this.#transmitter.advance();
     if (connection === undefined || this.#isBusy || !this.#puller.allowsPush(connection)) return;
-    if (!this.#backoff.isOver || !this.#rate.isDue) return;
+    if (!this.#backoff.isOver || !this.#rate.isDue || this.#awaitsPull()) return;
     const upload = this.#upload;
     const { forks } = core.meta;
     const isValid =
@@ -135,6 +141,15 @@ export class Pusher {
       return this.advance(isEditing);
     }
     this.#begin(connection);
+  }
+
+  /** If pulls fail, the outbox does not wait for them. */
+  #awaitsPull(): boolean {
+    if (this.#puller.isOnline || this.#puller.error !== undefined) return false;
+    const delta = new StateChanges(this.#core.state);
+    for (const change of delta.base.unsent.values())
+      if (delta.rules.classifyChange(delta, change).awaitsPull) return true;
+    return false;
   }
 
   #begin(connection: Connection): void {
@@ -259,6 +274,8 @@ export class Pusher {
       // The server is older, or has passed the push on to an older one.
       connection.takesBatches = false;
       core.store((delta) => splitBatch(delta, meta, failure, atMs));
+    } else if (detail === "in-conflict" && this.#pullsSiblings(connection, sent)) {
+      this.#backoff.fail();
     } else if (isDenied || isFinal(failure)) {
       core.store((delta) => {
         const changes = [...inFlight(delta), ...delta.unsentAccessChanges()];
@@ -280,6 +297,21 @@ export class Pusher {
       if (code === "VC_BEHIND" || code === "VC_LOST") this.#puller.doubt(failure);
       this.#pause(failure);
     }
+  }
+
+  /**
+   * A key has too many siblings. The rules may know how to replace some, but only those in the cut.
+   * So the push stays in flight, and its refusal counts only after a pull.
+   *
+   * @returns whether that pull is still to come
+   */
+  #pullsSiblings(connection: Connection, { meta, push }: Sent): boolean {
+    const puller = this.#puller;
+    if (puller.error !== undefined || !isWithin(puller.prefixesAt(connection), push.key))
+      return false;
+    if (this.#siblingsPull?.push !== meta.push)
+      this.#siblingsPull = { push: meta.push, ticket: puller.want(VersionVector.empty) };
+    return puller.installed < this.#siblingsPull.ticket;
   }
 
   #pause(failure: Failure): void {

@@ -1,6 +1,9 @@
 /**
- * The unsaved edits of one record. Each edited field keeps the form of the record that the user saw
- * when they started to edit it.
+ * The unsaved edits of one record, for a form that stays open while other users change the record.
+ *
+ * Each edited field has its own base: the record that the user saw when they started to edit it.
+ * Ann starts a note, and Bob changes the title and the note. She then corrects his title, and
+ * saves. Her title replaces his, which she has seen. Her note and his stay as a conflict.
  *
  * @see SPEC.md C-9
  */
@@ -82,7 +85,7 @@ class RecordDraft implements Draft<Fields> {
   #latest: AnyRecord;
   /** Whether the stored record is not `#latest`, for one of these reasons. */
   #isOutdated = false;
-  /** The form of the record whose values the app has last looked at. */
+  /** The base of the record whose values the app has last looked at. */
   #seen: EditBase;
   readonly #opened: EditBase;
   #values: Fields | undefined;
@@ -131,22 +134,13 @@ class RecordDraft implements Draft<Fields> {
       const edit = this.#edits.get(field);
       return !isSame(value, edit ? edit.value : this.#shown(field));
     });
-    // A form library passes all its fields, and may not follow the changes of other users.
     const isWholeForm = changed.length < entries.length;
     for (const [field, value] of changed) {
-      const earlier = this.#edits.get(field)?.base;
-      const setsBack = !earlier && entries.length > 1 && isSame(value, own(this.#passed, field));
-      if (setsBack)
-        warn(this.#table, `a draft got the old value of ${field} again. ${ONLY_CHANGED}`);
-      if (!(setsBack && isWholeForm))
-        this.#edits.set(field, { field, value, base: earlier ?? this.#seen });
-      // Such a value conflicts with the newer one, and a removal loses to it.
-      else if (value !== undefined)
-        this.#edits.set(field, {
-          field,
-          value,
-          base: this.#saved.get(field)?.base ?? this.#opened,
-        });
+      const earlier = this.#edits.get(field);
+      if (earlier !== undefined) this.#editAgain({ ...earlier, value, followsEdit: true });
+      else if (entries.length > 1 && isSame(value, own(this.#passed, field)))
+        this.#editWithOldValue(field, value, isWholeForm);
+      else this.#edits.set(field, { field, value, base: this.#seen });
     }
     this.#passed = patched(this.#passed, fields);
     // An effect that depends on the draft and sets a value would otherwise never end.
@@ -182,9 +176,39 @@ class RecordDraft implements Draft<Fields> {
     return EditBase.of(this.#latest) as EditBase;
   }
 
-  /** A stored value is shown as it was typed, or a schema that trims would eat each space. */
+  /**
+   * If Ann types a letter and erases it, the field is no longer edited, and follows Bob's changes
+   * again. While the letter is being saved, only the next save can tell whether it was stored.
+   */
+  #editAgain(edit: FieldUpdate): void {
+    const { field, value, base } = edit;
+    const isSaving = [...this.#saving.keys()].some((each) => each.field === field);
+    // After a failed save, the base no longer says what is stored.
+    const hasFailed = base.failed(field).length > 0;
+    const unedited = hasFailed ? this.#shown(field) : this.#asTyped(field, base.valueOf(field));
+    if (!isSaving && isSame(value, unedited)) this.#edits.delete(field);
+    else this.#edits.set(field, edit);
+  }
+
+  /**
+   * The app passes the title that it passed before, although Bob has changed it since. Either Ann
+   * wants it back, or a form library passes all its fields and has missed his change. If the call
+   * looks like a whole form, her title does not replace his, and both stay as a conflict.
+   */
+  #editWithOldValue(field: string, value: unknown, isWholeForm: boolean): void {
+    warn(this.#table, `a draft got the old value of ${field} again. ${ONLY_CHANGED}`);
+    // A removal cannot be in a conflict: it would lose to his value.
+    if (isWholeForm && value === undefined) return;
+    const base = isWholeForm ? (this.#saved.get(field)?.base ?? this.#opened) : this.#seen;
+    this.#edits.set(field, { field, value, base });
+  }
+
   #shown(field: string): unknown {
-    const stored = own(this.#base.opened.shown, field);
+    return this.#asTyped(field, own(this.#base.opened.shown, field));
+  }
+
+  /** A stored value is shown as it was typed, or a schema that trims would eat each space. */
+  #asTyped(field: string, stored: unknown): unknown {
     const typed = this.#typed.get(field);
     return typed !== undefined && isSame(typed.stored, stored) ? typed.value : stored;
   }
@@ -273,11 +297,10 @@ class RecordDraft implements Draft<Fields> {
     if (this.#edits.get(field) === edit) this.#edits.delete(field);
     this.#errors.delete(field);
     const typed = withPropertiesOf(stored, value);
-    // A value that has merged with another user's must be shown as it is now.
-    const isChangedBySchema =
-      typeof value === "string" || (typeof value === "object" && isSame(typed, this.#raw(field)));
-    if (isChangedBySchema && !isSame(typed, stored))
-      this.#typed.set(field, { value: typed, stored });
+    // If the field has Bob's value by now, or has merged with it, it must be shown as it is.
+    const isStoredAsTyped =
+      (typeof value === "string" || typeof value === "object") && isSame(typed, this.#raw(field));
+    if (isStoredAsTyped && !isSame(typed, stored)) this.#typed.set(field, { value: typed, stored });
     else this.#typed.delete(field);
   }
 

@@ -33,6 +33,8 @@ export class FormBinding {
   #stored: Fields;
   /** The form is dirty where it differs from these, and its `reset` returns to them. */
   #defaults: Fields = {};
+  /** The value of each field before the user began to edit it. */
+  readonly #unedited = new Map<string, unknown>();
   /** Set while this class changes one side, which reports those changes too. */
   #isWriting = false;
   #stopValues: (() => void) | undefined;
@@ -86,13 +88,7 @@ export class FormBinding {
   /** @param name of the input that has changed; `undefined` after a `reset`, among others */
   #toDraft(draft: Draft<Fields>, name: string | undefined): void {
     const now = copyOf(this.#form.getValues());
-    if (name !== undefined) {
-      const path = name.split(".");
-      const [field = name] = path;
-      draft.set({ [field]: own(withPath(draft.values, now, path), field) });
-      this.#ofDraft = { ...this.#ofDraft, [field]: own(draft.values, field) };
-      return;
-    }
+    if (name !== undefined) return this.#inputToDraft(draft, name.split("."), now);
     const changed = namesIn(this.#ofForm, now).filter(
       (field) => !isSameOrBlank(own(this.#ofForm, field), own(now, field)),
     );
@@ -102,6 +98,22 @@ export class FormBinding {
       for (const field of changed)
         draft.set({ [field]: completed(own(now, field), own(draft.values, field)) });
     for (const field of changed) this.#write(field, own(now, field), own(draft.values, field));
+    this.#toForm(draft);
+  }
+
+  #inputToDraft(draft: Draft<Fields>, path: readonly string[], now: Fields): void {
+    const [field = ""] = path;
+    const before = own(draft.values, field);
+    if (isSame(before, own(this.#stored, field))) this.#unedited.set(field, before);
+    const unedited = this.#unedited.get(field);
+    const typed = own(withPath(draft.values, now, path), field);
+    // If Ann types into the input of an absent note and erases that, the form has "" for it.
+    const isErased =
+      isEmptyInput(now, path) && !isSame(before, unedited) && isSameOrBlank(unedited, typed);
+    const value = isErased ? unedited : typed;
+    draft.set({ [field]: value });
+    this.#ofDraft = { ...this.#ofDraft, [field]: value };
+    // Once her edit is gone, the draft may show a value of Bob's. She must see it before she types.
     this.#toForm(draft);
   }
 
@@ -165,6 +177,12 @@ function isSameOrBlank(before: unknown, now: unknown): boolean {
   if (before === undefined) return isBlank(now);
   const children = childrenOf(before, now);
   return children ? children.every(([, a, b]) => isSameOrBlank(a, b)) : isSame(before, now);
+}
+
+/** An empty number input has `NaN`. */
+function isEmptyInput(values: Fields, path: readonly string[]): boolean {
+  const value = path.reduce<unknown>((parent, step) => Reflect.get(Object(parent), step), values);
+  return value === "" || Number.isNaN(value);
 }
 
 function isBlank(value: unknown): boolean {

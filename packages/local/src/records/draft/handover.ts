@@ -10,7 +10,7 @@ import { copyOf, type Fields, headKey, isFields, own } from "@vclock/protocol/in
 import { ClosedError, StoreFailedError, StoreFullError } from "@vclock/sdk";
 import { randomId, type UnloadNote } from "../../foundation/index.js";
 import { decode } from "../model/decode.js";
-import { baseNames, contentOf, FieldsView, unstored } from "../model/fields.js";
+import { originalNames, contentOf, FieldsView, unstored } from "../model/fields.js";
 import { EditBase, tick } from "../model/edit-base.js";
 import { type Table, warn } from "../model/table.js";
 import { isSame } from "../model/values.js";
@@ -105,7 +105,7 @@ function redo(table: Table, { id, seen }: Unsaved, edits: readonly UnsavedEdit[]
         const isOwn = [own(seen, field), ...inFlight.map((each) => each.value)].some((each) =>
           has(field, each),
         );
-        return { field, value, base: (isOwn && current) || before };
+        return { field, value, base: (isOwn && current) || before, followsEdit: true };
       });
     if (first === undefined) return { writes: [] };
     const change = save(table, [first, ...others], current ?? before, () => {});
@@ -117,7 +117,10 @@ function redo(table: Table, { id, seen }: Unsaved, edits: readonly UnsavedEdit[]
 /** A note names its base by values. It counts as read before all changes of this page. */
 function baseOfNote(table: Table, id: string, seen: Fields): EditBase {
   const named = new Map(
-    Object.entries(seen).map(([field, value]) => [baseNames(table, field)[0], [unstored(value)]]),
+    Object.entries(seen).map(([field, value]) => [
+      originalNames(table, field)[0],
+      [unstored(value)],
+    ]),
   );
   return new EditBase(table, { id, named, heads: [], shown: seen, isChecked: true }, 0);
 }

@@ -19,7 +19,7 @@ import {
 import { InvalidOptionError } from "@vclock/sdk";
 import { type AnyRecord, decode } from "../model/decode.js";
 import { EditBase, tick } from "../model/edit-base.js";
-import { baseNames, fieldOfName, isField, unstored } from "../model/fields.js";
+import { originalNames, fieldOfName, isField, unstored } from "../model/fields.js";
 import type { Stored } from "../model/stored.js";
 import { type Table, warn } from "../model/table.js";
 import { isSame } from "../model/values.js";
@@ -76,7 +76,7 @@ async function inferBase(
 
   const seen = new Map([...named].filter(([name]) => !stale.includes(fieldOfName(table, name))));
   for (const field of stale.filter((each) => !doubtful.includes(each))) {
-    const [name] = baseNames(table, field);
+    const [name] = originalNames(table, field);
     const typed = table.merge.has(field) ? [] : ownShownVersion(table, now.id, name, named);
     seen.set(name, [...typed, ...valuesOf(copy, field).map(unstored)]);
   }

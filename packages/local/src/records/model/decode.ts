@@ -1,4 +1,8 @@
-/** Makes the record that the app gets from the keys that are stored. */
+/**
+ * Makes the record that the app gets from the keys that are stored. If the key of the title has
+ * Ann's "rye" and Bob's later "toast", the record has the title "toast", and both in `$conflicts`.
+ * Other users and other releases write these keys, so any value may fail the schema.
+ */
 import {
   copyOf,
   type Fields,

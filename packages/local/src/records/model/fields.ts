@@ -1,4 +1,8 @@
-/** Turns the names in a record's keys into the app's fields: renamed, merged and with defaults. */
+/**
+ * Turns the names in a record's keys into the app's fields, before the schema sees them. With
+ * `storedAs: { name: "title" }`, the key `…/title` is the field `name`. The key `…/labels` and the
+ * part `…/$set["labels","red"]` together are the field `labels`.
+ */
 import type { Dot } from "@vclock/clock";
 import {
   byTime,
@@ -40,10 +44,10 @@ export function fieldOfName({ storedAs }: Table, name: string): string {
 }
 
 /**
- * The names under which a field's base is stored. An app that had renamed the field without
+ * The names under which a field's original is stored. An app that had renamed the field without
  * `storedAs` has written the new name too.
  */
-export function baseNames(table: Table, field: string): [string, ...string[]] {
+export function originalNames(table: Table, field: string): [string, ...string[]] {
   const name = table.storedAs.get(field) ?? field;
   return name !== field && fieldOfName(table, field) === field ? [name, field] : [name];
 }
@@ -71,19 +75,19 @@ export class FieldsView {
   }
 
   stored(field: string): StoredField {
-    const [name, also] = baseNames(this.#table, field);
-    let base = this.#named.get(name) ?? [];
+    const [name, also] = originalNames(this.#table, field);
+    let original = this.#named.get(name) ?? [];
     if (also !== undefined) {
-      const both = [base, this.#named.get(also) ?? []].filter(([first]) => hasValue(first));
-      if (both.length > 0) base = byTime(both.flat());
+      const both = [original, this.#named.get(also) ?? []].filter(([first]) => hasValue(first));
+      if (both.length > 0) original = byTime(both.flat());
     }
     const fallback = own(this.#defaults, field);
-    if (fallback !== undefined && !base.some(hasValue))
-      base = [Object.assign(unstored(fallback), { isDefault: true })];
+    if (fallback !== undefined && !original.some(hasValue))
+      original = [Object.assign(unstored(fallback), { isDefault: true })];
     const option = this.#table.merge.get(field);
     const kinds = this.#parts.get(name);
     const kind = option === "set" || option === "fields" ? option : kinds?.keys().next().value;
-    return { name, base, kind, parts: (kind && kinds?.get(kind)) ?? new Map() };
+    return { name, original, kind, parts: (kind && kinds?.get(kind)) ?? new Map() };
   }
 
   /** The versions of each field, the shown one first. */

@@ -1,4 +1,8 @@
-/** What a record was made from. It stays in memory as long as the app holds the record. */
+/**
+ * The versions that a record was made from, which its next edit needs as its base. They stay in
+ * memory as long as the app holds the record, and a list can hold many thousands, so they are
+ * packed.
+ */
 import type { NodeId } from "@vclock/clock";
 import {
   copyOf,

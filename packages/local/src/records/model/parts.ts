@@ -1,17 +1,17 @@
 /**
- * Fields that merge. The field's own key keeps the value that it was created with, its _base_. Each
- * later change is a _part_ with a key of its own, so that concurrent changes do not meet:
+ * Fields that merge. The field's own key keeps the value that it was created with, its _original_.
+ * Each later change is a _part_ with a key of its own, so that concurrent changes do not meet:
  *
- * | name                           | value                                                   |
- * | ------------------------------ | ------------------------------------------------------- |
- * | `$set["labels","red"]`         | `true`, or `false` to remove a member of the base       |
- * | `$fields["details","due"]`     | `{ value, was }`; `was` has the base values it replaces |
+ * | name                       | value                                                       |
+ * | -------------------------- | ----------------------------------------------------------- |
+ * | `$set["labels","red"]`     | `true`, or `false` to remove a member of the original       |
+ * | `$fields["details","due"]` | `{ value, was }`; `was` has the original values it replaces |
  *
- * A part of either kind with the value `"base"` says that the base counts, whatever its siblings
- * say.
+ * A part of either kind can have the value `"base"`. It says that the original counts for this
+ * member, whatever its siblings say.
  *
  * So a field keeps its value when it starts to merge, and apps of earlier releases can still read
- * and write the base. Stored data has these forms, so they never change.
+ * and write the original. Stored data has these forms, so they never change.
  *
  * @see SPEC.md C-7
  */
@@ -30,7 +30,7 @@ import {
 } from "@vclock/protocol/internal";
 import { InvalidValueError } from "@vclock/sdk";
 
-const AS_IN_BASE = "base";
+const AS_IN_ORIGINAL = "base";
 const FIRST_PARTS_MAX = 200;
 const FIRST_PART_NAME_MAX = 200;
 
@@ -43,7 +43,7 @@ type Versions = readonly RecordVersion[];
 export interface StoredField {
   /** Its name in the keys. */
   readonly name: string;
-  readonly base: Versions;
+  readonly original: Versions;
   /** `undefined` unless it merges, by an option or because it has parts. */
   readonly kind: PartKind | undefined;
   /** By member, or by nested field. */
@@ -73,10 +73,10 @@ export function isContainer(kind: PartKind | undefined, value: unknown): boolean
 
 /** The merged value, and then one for each value that is in conflict with it. */
 export function mergedVersions(field: StoredField): Versions {
-  const { kind, base, parts } = field;
-  if (parts.size === 0 && !isContainer(kind, valueOfVersion(base[0]))) return base;
-  const [latest] = byTime([...[...parts.values()].flat(), ...base]) as [RecordVersion];
-  const others = base.filter((each) => !isContainer(kind, valueOfVersion(each)));
+  const { kind, original, parts } = field;
+  if (parts.size === 0 && !isContainer(kind, valueOfVersion(original[0]))) return original;
+  const [latest] = byTime([...[...parts.values()].flat(), ...original]) as [RecordVersion];
+  const others = original.filter((each) => !isContainer(kind, valueOfVersion(each)));
   if (kind === "set") return [withValue(latest, membersOf(field)), ...others];
   const nested = [...nestedVersions(field)];
   const firsts = nested.map(([name, [first]]) => [name, valueOfVersion(first)] as const);
@@ -84,7 +84,7 @@ export function mergedVersions(field: StoredField): Versions {
   const inConflict = nested.filter(
     ([, versions]) => unique(versions.map(valueOfVersion)).length > 1,
   );
-  // One choice has a user's values for all nested fields, so that their own object can be chosen.
+  // If Bob's colour and size have both lost, they are offered as one choice, and not as two halves.
   const choices: { readonly by: RecordVersion; readonly patch: Map<string, unknown> }[] = [];
   for (const [name, [, ...versions]] of inConflict) {
     for (const each of versions) {
@@ -99,38 +99,45 @@ export function mergedVersions(field: StoredField): Versions {
   return [withValue(inConflict[0]?.[1][0] ?? latest, shown), ...losers, ...others];
 }
 
-/** The members of the base come first, and the others in the order in which they were added. */
-function membersOf({ base, parts }: StoredField): unknown[] {
+/** The members of the original come first, and the others in the order in which they were added. */
+function membersOf({ original, parts }: StoredField): unknown[] {
   const added = [...parts].flatMap(([member, versions]) => {
     const add = [...versions].reverse().find((each) => valueOfVersion(each) === true);
     return add ? [withValue(add, member)] : [];
   });
   const present = new Set(added.map(valueOfVersion));
-  const kept = baseMembers(base).filter(
-    (each) => !hidesBase(parts.get(each as Member)) || present.has(each),
+  const kept = originalMembers(original).filter(
+    (each) => !hidesOriginal(parts.get(each as Member)) || present.has(each),
   );
   return [...new Set([...kept, ...[...latestFirst(added)].reverse().map(valueOfVersion)])];
 }
 
-function baseMembers(base: Versions): unknown[] {
-  return base.flatMap((each) => [valueOfVersion(each)].filter(Array.isArray).flat() as unknown[]);
+function originalMembers(original: Versions): unknown[] {
+  return original.flatMap(
+    (each) => [valueOfVersion(each)].filter(Array.isArray).flat() as unknown[],
+  );
 }
 
-/** A base value that no part has replaced is a version too, as after an edit by an earlier app. */
-function nestedVersions({ base, parts }: StoredField): Map<string, Versions> {
-  const objects = base.filter((each) => isPlainObject(valueOfVersion(each)));
+/**
+ * The versions of each nested field. An app of an earlier release knows no parts, and edits the
+ * original. So a value of the original counts as a version too, unless a part names it in `was`.
+ */
+function nestedVersions({ original, parts }: StoredField): Map<string, Versions> {
+  const objects = original.filter((each) => isPlainObject(valueOfVersion(each)));
   const names = objects.flatMap((each) => Object.keys(valueOfVersion(each) as object));
   const versionsOf = (name: string): Versions => {
     const stored = parts.get(name) ?? [];
-    const replaced = hidesBase(stored) ? stored.flatMap((each) => wasOf(valueOfVersion(each))) : [];
-    const ofBase = objects
+    const replaced = hidesOriginal(stored)
+      ? stored.flatMap((each) => wasOf(valueOfVersion(each)))
+      : [];
+    const ofOriginal = objects
       .filter((each) => !("isDefault" in each) || stored.length === 0)
       .map((each) => withValue(each, own(valueOfVersion(each), name)))
       .filter((each) => valueOfVersion(each) !== undefined)
       .filter((each) => !replaced.some(among([valueOfVersion(each)])));
     const ofParts = stored.map((each) => withValue(each, own(valueOfVersion(each), "value")));
     // As with the fields of a record, a removal loses to a concurrent edit.
-    return byTime([...ofParts, ...ofBase].filter((each) => valueOfVersion(each) !== undefined));
+    return byTime([...ofParts, ...ofOriginal].filter((each) => valueOfVersion(each) !== undefined));
   };
   const all = new Set([...names, ...Array.from(parts.keys(), String)]);
   return new Map([...all].map((name) => [name, versionsOf(name)]));
@@ -149,12 +156,12 @@ export function setEdits(
 ): NameEdit[] {
   const before = new Set(membersOf(seen));
   const after = new Set(value);
-  const inBase = new Set(baseMembers([...seen.base, ...now.base]));
+  const inOriginal = new Set(originalMembers([...seen.original, ...now.original]));
   const changed = [...new Set([...after, ...before])].filter(
     (member) => before.has(member) !== after.has(member),
   );
   return checkMembers(seen.name, changed).map((member) => {
-    const isStored = after.has(member) || inBase.has(member);
+    const isStored = after.has(member) || inOriginal.has(member);
     const values = isStored ? [after.has(member)] : [];
     return { name: partName("set", seen.name, member), values, replaces: () => true };
   });
@@ -167,35 +174,42 @@ export function checkMembers(field: string, members: readonly unknown[]): readon
   throw new InvalidValueError(message, field);
 }
 
+interface NestedChange {
+  readonly isChanged: (name: string) => boolean;
+  /** Whether to replace the values in conflict too, or not even the shown one. */
+  readonly resolves: boolean;
+  readonly keepsSeen: boolean;
+}
+
 /**
  * Writes the nested fields of a value that the user has changed.
  *
  * @param values the value, and any that differ from it only in properties that the app cannot see
- * @param resolves whether to replace the values in conflict, too
  */
 export function nestedEdits(
   seen: StoredField,
   now: StoredField,
   values: readonly unknown[],
-  { isChanged, resolves }: { isChanged: (name: string) => boolean; resolves: boolean },
+  { isChanged, resolves, keepsSeen }: NestedChange,
 ): NameEdit[] {
   const before = nestedVersions(seen);
   return [...new Set([...before.keys(), ...Object.keys(values[0] as object)])].flatMap((name) => {
     const read = unique((before.get(name) ?? []).map(valueOfVersion));
     const [first, ...others] = unique(values.map((each) => own(each, name)));
     if (!isChanged(name) && !(resolves && read.length > 1 && others.length === 0)) return [];
-    const isReplaced = among(resolves || first === undefined ? read : read.slice(0, 1));
+    const shown = keepsSeen ? [] : read.slice(0, 1);
+    const isReplaced = among(resolves || first === undefined ? read : shown);
     const replaces = (part: unknown): boolean =>
       own(part, "value") === undefined || isReplaced(own(part, "value"));
     const parts = (seen.parts.get(name) ?? []).map(valueOfVersion);
     const isGone = among(parts.flatMap(wasOf));
-    const ofBase = seen.base.map((each) => own(valueOfVersion(each), name));
+    const ofOriginal = seen.original.map((each) => own(valueOfVersion(each), name));
     const inherited = (now.parts.get(name) ?? [])
       .map(valueOfVersion)
       .filter(replaces)
       .flatMap(wasOf);
     const was = unique([
-      ...ofBase.filter((each) => each !== undefined && (isReplaced(each) || isGone(each))),
+      ...ofOriginal.filter((each) => each !== undefined && (isReplaced(each) || isGone(each))),
       ...inherited,
     ]);
     const written = [first, ...others].filter((value) => value !== undefined || was.length > 0);
@@ -205,22 +219,27 @@ export function nestedEdits(
 }
 
 /**
- * The parts that refer to a new base. Two devices can insert the same id, and the parts of one
- * would otherwise hide the equal values of the other.
+ * The parts that protect a new original. Offline, Ann and Bob insert the same id with the label
+ * "a", and she then removes it. Her part `false` would hide his "a" too, unless his own part stands
+ * beside it.
  */
-export function partsOfBase(kind: PartKind, field: string, base: unknown): [string, unknown][] {
-  if (!isContainer(kind, base)) return [];
-  const members = kind === "set" ? (base as Member[]) : Object.keys(base as object);
+export function partsOfOriginal(
+  kind: PartKind,
+  field: string,
+  original: unknown,
+): [string, unknown][] {
+  if (!isContainer(kind, original)) return [];
+  const members = kind === "set" ? (original as Member[]) : Object.keys(original as object);
   const names = members.map((member) => partName(kind, field, member));
   // These must fit into one request, and each name into a key.
   const fitting = names
     .filter(({ length }) => length <= FIRST_PART_NAME_MAX)
     .slice(0, FIRST_PARTS_MAX);
-  return fitting.map((name) => [name, AS_IN_BASE]);
+  return fitting.map((name) => [name, AS_IN_ORIGINAL]);
 }
 
-function hidesBase(part: Versions | undefined): boolean {
-  return part !== undefined && !part.some((each) => valueOfVersion(each) === AS_IN_BASE);
+function hidesOriginal(part: Versions | undefined): boolean {
+  return part !== undefined && !part.some((each) => valueOfVersion(each) === AS_IN_ORIGINAL);
 }
 
 /** Removes all parts that the user has seen. */

@@ -1,5 +1,7 @@
 /**
- * Runs `upgrade` and the schema, which are the app's code: they may throw, hang or read records.
+ * Runs `upgrade` and the schema. They are the app's code, so they may throw, hang or read records.
+ * If the schema of comments looks up their card, that read must not wait for the very insert whose
+ * schema is running.
  */
 import { copyOf, type Fields, isFields } from "@vclock/protocol/internal";
 import { InvalidValueError } from "@vclock/sdk";
@@ -130,7 +132,8 @@ export function isRecursion({ store, prefix }: Table): boolean {
 function validate(table: Table, input: unknown): Result | Promise<Result> {
   const runs = runsOfStores.get(table.store)?.get(table.prefix);
   const [oldest] = runs?.open ?? [];
-  // A recursion may give timers no turn.
+  // Two schemas that read each other can loop through promises alone, so that no timer ever fires.
+  // The deadline is therefore checked here too.
   if (
     runs &&
     oldest &&
@@ -178,7 +181,10 @@ function overdue(runs: Runs): Error {
   return new Error(`a schema did not finish within ${DEADLINE_MS / 1_000} s. ${cause}`);
 }
 
-/** Standard Schema has no word for this, so these are the marks of Zod, ArkType and Valibot. */
+/**
+ * Whether a value has the right type, and fails only a rule such as "the end follows the start".
+ * Standard Schema does not say that, so this reads the marks of Zod, ArkType and Valibot.
+ */
 function isRefinement(issue: object): boolean {
   const { code, type } = issue as { code?: unknown; type?: unknown };
   return code === "custom" || code === "predicate" || String(type).endsWith("check");

@@ -1,4 +1,8 @@
-/** Reads the keys of records, from a local copy or from the servers. */
+/**
+ * Reads the keys of records, from a local copy or from the servers. Keys come in pages, and a page
+ * can end inside a record. That record is read again with the next page, or it could show Ann's new
+ * start together with her old end.
+ */
 import { KEY_BYTES_MAX } from "@vclock/protocol";
 import {
   type AssembledRecord,

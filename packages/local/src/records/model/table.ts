@@ -1,4 +1,7 @@
-/** The settings of a collection, from the app's options. */
+/**
+ * A _table_ is the checked options of one collection, with the copy or client that it reads. Every
+ * function of this layer takes one. A mistake such as `merge: { tags: "sum" }` fails here, at once.
+ */
 import {
   copyOf,
   type Fields,
@@ -34,6 +37,7 @@ export interface Table extends Pick<CollectionOptions<unknown>, "schema" | "upgr
   readonly prefix: string;
   readonly oneKey: boolean;
   readonly hasAuthors: boolean;
+  readonly neverWrites: boolean;
   readonly undoMs: number;
   /** By the app's names of the fields. */
   readonly merge: ReadonlyMap<string, FieldMerge>;
@@ -56,11 +60,14 @@ export function tableOf(
   others: readonly string[] = [],
 ): Table {
   const known = ["schema", "upgrade", "merge", "storedAs", "defaults", "oneKey", "undoMs"];
-  checkOptions(options, ...known, "authors", "onInvalid", ...others);
+  checkOptions(options, ...known, "authors", "neverWrites", "onInvalid", ...others);
   if (typeof options?.schema?.["~standard"]?.validate !== "function")
     throw new InvalidOptionError("A collection needs a Standard Schema, such as one of Zod");
   const { schema, upgrade, oneKey = false, undoMs = UNDO_MS, authors = false } = options;
   if (typeof authors !== "boolean") throw new InvalidOptionError("authors must be true or false");
+  const { neverWrites = false } = options;
+  if (typeof neverWrites !== "boolean")
+    throw new InvalidOptionError("neverWrites must be true or false");
   checkCount(undoMs, "undoMs");
   const print = ({ id, reason }: InvalidRecord): void =>
     console.warn(`vclock: left out the record ${headKey(prefix, id)}. ${reason}`);
@@ -73,6 +80,7 @@ export function tableOf(
     upgrade,
     oneKey,
     hasAuthors: authors,
+    neverWrites,
     undoMs,
     merge: mapOf(options.merge, "merge", '"set", "fields" or "latest"', isMerge),
     storedAs: renamesOf(options.storedAs),
@@ -96,10 +104,15 @@ export function warnOfPlaceholder(table: Table, literal: string): void {
 
 /** Options name the fields of a record, so `"meta.tags"` would do nothing without a word. */
 export function warnOfPath(table: Table, option: string, name: string, hint: string): void {
-  // A field may have such a name. Standard Schema lists no fields, but Zod and Valibot do.
-  const { shape, entries } = table.schema as { shape?: object; entries?: object };
-  if (!LIKE_PATH.test(name) || Object.hasOwn(shape ?? entries ?? {}, name)) return;
+  // A field may have such a name.
+  if (!LIKE_PATH.test(name) || Object.hasOwn(declaredFields(table), name)) return;
   warn(table, `${option} takes "${name}" as the name of one field, and not as a path. ${hint}`);
+}
+
+/** The schema of each field. Standard Schema lists none, but Zod and Valibot do. */
+export function declaredFields({ schema }: Table): object {
+  const { shape, entries } = schema as { shape?: object; entries?: object };
+  return shape ?? entries ?? {};
 }
 
 /** Prints each message once, because an autosave would repeat it with every keystroke. */

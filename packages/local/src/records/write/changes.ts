@@ -1,84 +1,17 @@
-/** Plans the changes that create, delete and restore whole records. */
+/** Plans the changes that delete and restore whole records. */
 import {
-  type Fields,
   GROUP_KEYS_MAX,
-  own,
-  patched,
   planDelete,
-  planInsert,
   planKeep,
   planUndo,
   type Seen,
 } from "@vclock/protocol/internal";
-import { RecordExistsError } from "../api.js";
 import type { Change, Plan } from "./apply.js";
-import { authorField, idIn, isForeign } from "../model/authors.js";
-import type { AnyRecord } from "../model/decode.js";
-import { checkNew } from "./edits.js";
-import { baseNames, exists, unstored } from "../model/fields.js";
-import { EditBase, tick } from "../model/edit-base.js";
-import { partsOfBase } from "../model/parts.js";
+import { isForeign } from "../model/authors.js";
 import { noteDelete, noteSave, withSavesSince } from "./recent.js";
-import { check, fieldsOf } from "../model/schema.js";
 import { readRecord, type Stored } from "../model/stored.js";
 import type { Table } from "../model/table.js";
-import { type EditTarget, noRecord, targetOfId } from "./target.js";
-import { update } from "./update.js";
-import { isSame } from "../model/values.js";
-
-let lastIdMs = 0;
-
-/** A random id of 20 characters. Later ids sort after earlier ones, as far as clocks agree. */
-export function newId(): string {
-  lastIdMs = Math.max(Date.now(), lastIdMs + 1);
-  const random = [...crypto.getRandomValues(new Uint8Array(11))];
-  return lastIdMs.toString(36).padStart(9, "0") + random.map((n) => (n % 32).toString(32)).join("");
-}
-
-/** @param inserted gets the new record */
-export function insert(table: Table, given: object, inserted?: (made: AnyRecord) => void): Change {
-  const fields = fieldsOf(given);
-  const ownId = (given as { id?: string }).id;
-  const id = ownId ?? idIn(table, newId());
-  const plan = async (now: Stored, tableInTransaction: Table): Promise<Plan> => {
-    if (exists(table, now))
-      throw new RecordExistsError(`${now.key} exists`, { hint: "Use update or upsert." });
-    const { content, shown } = await checkNew(tableInTransaction, fields);
-    const { stored, isOneKey } = layoutOf(table, content, ownId !== undefined);
-    const named = new Map(Object.entries(stored).map(([name, value]) => [name, [unstored(value)]]));
-    const heads = [unstored(isOneKey ? stored : true)];
-    const base = new EditBase(table, { id, named, heads, shown, isChecked: true }, tick());
-    inserted?.(base.attachTo({ id, ...shown, ...authorField(table, id) }));
-    return {
-      writes: planInsert(now, stored, isOneKey),
-      done: () => noteSave(table, id),
-    };
-  };
-  return { table, id, isNew: ownId === undefined, plan };
-}
-
-export function upsert(table: Table, given: object): Change {
-  const fields = fieldsOf(given);
-  const { id } = given as { id: string };
-  const asUpdate = update(table, targetOfId(id), given);
-  const plan: Change["plan"] = async (now, tableInTransaction, transaction) => {
-    if (exists(table, now)) return asUpdate.plan(now, tableInTransaction, transaction);
-    // The record may exist on the servers, and stored defaults would hide its values. So only those
-    // that differ in each read are stored.
-    const { content } = await checkNew(tableInTransaction, fields);
-    const again = await check(tableInTransaction, patched({}, fields));
-    const isConstant = (field: string): boolean =>
-      own(fields, field) === undefined &&
-      again.type === "valid" &&
-      isSame(own(again.fields, field), content[field]);
-    const needed = Object.fromEntries(
-      Object.entries(content).filter(([field]) => !isConstant(field)),
-    );
-    const { stored, isOneKey } = layoutOf(table, needed, true);
-    return { writes: planInsert(now, stored, isOneKey), done: () => noteSave(table, id) };
-  };
-  return { table, id, plan };
-}
+import { type EditTarget, noRecord } from "./target.js";
 
 export function remove(table: Table, target: EditTarget, isForever: boolean): Change {
   const { id, record } = target;
@@ -148,20 +81,4 @@ export function restore(table: Table, { id, record }: EditTarget): Change {
 
 function seenIn({ versions, heads }: Stored): Seen {
   return { named: versions, heads };
-}
-
-/** The values of a new record by their names in the keys, and its layout. */
-function layoutOf(
-  table: Table,
-  content: Fields,
-  hasOwnId: boolean,
-): { stored: Fields; isOneKey: boolean } {
-  const bases = Object.entries(content).map(
-    ([field, value]) => [baseNames(table, field)[0], value] as const,
-  );
-  const parts = [...(hasOwnId ? table.merge : [])].flatMap(([field, kind]) =>
-    kind === "latest" ? [] : partsOfBase(kind, baseNames(table, field)[0], own(content, field)),
-  );
-  const all = [...bases, ...parts];
-  return { stored: Object.fromEntries(all), isOneKey: table.oneKey && all.length === bases.length };
 }

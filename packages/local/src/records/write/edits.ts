@@ -1,11 +1,11 @@
 /**
- * Checks the values that a user gives to fields, and decides under which names they are stored, and
- * in place of what.
+ * Checks the values that a user gives to fields, and turns them into the values to store. What the
+ * app passes is not yet that: Ann's `{ city: "Bergen" }` gets the schema's default `country`, and
+ * keeps the `floor` that only Bob's newer app knows. `field-edits.ts` then finds their keys.
  *
- * @see SPEC.md C-2, C-7, C-8
+ * @see SPEC.md C-2, C-8
  */
 import {
-  among,
   type Fields,
   type NameEdit,
   own,
@@ -16,56 +16,43 @@ import {
 } from "@vclock/protocol/internal";
 import { InvalidOptionError, InvalidValueError } from "@vclock/sdk";
 import { choiceOf } from "../model/decode.js";
+import type { EditBase } from "../model/edit-base.js";
 import {
   afterEdits,
-  baseNames,
+  originalNames,
   contentOf,
   fieldOfName,
   FieldsView,
   isField,
-  unstored,
 } from "../model/fields.js";
-import type { EditBase } from "../model/edit-base.js";
-import {
-  checkMembers,
-  isContainer,
-  mergedVersions,
-  nestedEdits,
-  type PartKind,
-  partsOfBase,
-  removingParts,
-  setEdits,
-  type StoredField,
-} from "../model/parts.js";
+import { checkMembers, mergedVersions, partsOfOriginal } from "../model/parts.js";
 import { check, type Checked, type Valid, valid } from "../model/schema.js";
 import { type Table, warn } from "../model/table.js";
-import { isSame, withPropertiesOf, withUnknown } from "../model/values.js";
+import { hasUnknown, withUnknown } from "../model/unknown.js";
+import { isSame, withPropertiesOf } from "../model/values.js";
+import { editsOfField, type SeenValue } from "./field-edits.js";
 
-/** A new value for a field. Each field of a draft has its own form. */
+/** A new value for a field. Each field of a draft has its own base. */
 export interface FieldUpdate {
   readonly field: string;
   readonly value: unknown;
   readonly base: EditBase;
-}
-
-/**
- * A value of a field that the user has seen: as the schema has got it, and as it has returned it.
- */
-interface SeenValue {
-  readonly version: unknown;
-  readonly input: unknown;
-  readonly output: unknown;
+  /**
+   * Whether the user had changed the field before. If it has its old value again, it is no edit.
+   */
+  readonly followsEdit?: boolean;
 }
 
 /**
  * Checks a new record.
- * @returns what to store, by the app's names, and what reads will show
+ * @returns what to store, by the app's names, what reads will show, and whether the schema
+ *   has made an id
  * @throws {InvalidValueError}
  */
 export async function checkNew(
   table: Table,
   fields: Fields,
-): Promise<{ readonly content: Fields; readonly shown: Fields }> {
+): Promise<{ readonly content: Fields; readonly shown: Fields; readonly hasId: boolean }> {
   const given = patched({}, fields);
   const checked = valid(await check(table, given));
   checkKnown(table, checked, given);
@@ -80,13 +67,17 @@ export async function checkNew(
   }
   const content = patched(stored.patch, { ...sets, id: undefined });
   const shown = valid(await check(table, content)).fields;
-  return { content, shown: patched(shown, { id: undefined }) };
+  return {
+    content,
+    shown: patched(shown, { id: undefined }),
+    hasId: own(shown, "id") !== undefined,
+  };
 }
 
 /**
  * @param now the versions of the record that the edits will meet
  * @param resolves whether to replace the values in conflict, too
- * @returns the edits for each wish
+ * @returns the edits for each update
  * @throws {InvalidValueError}
  */
 export async function editsOfUpdates(
@@ -105,7 +96,8 @@ export async function editsOfUpdates(
   const checkWith = (before: Fields): Promise<Checked> =>
     check(table, { ...table.defaults.get(base.opened.id), ...patched(before, given) });
   let checked = await checkWith(content);
-  // If other edits have made the record invalid, this one is judged by what its user has seen.
+  // Ann's start and Bob's end may have merged into an invalid record. Her open form must still be
+  // able to save its note, so then the edit is checked against the record that she has seen.
   const mayStayInvalid = async (): Promise<boolean> =>
     (await check(table, current)).type !== "valid";
   if (checked.type === "invalid" && (await mayStayInvalid())) {
@@ -118,7 +110,8 @@ export async function editsOfUpdates(
   const edits: NameEdit[][] = [];
   for (const update of updates) {
     const { field } = update;
-    // Nothing says what a failed save has left of a set, so that counts as it is now.
+    // If Ann's removal of a label was rejected, her base cannot say whether the label is back. So
+    // the members that a failed save has touched count as seen in their present state.
     const names = update.base.failed(field).map(({ name }) => name);
     const members = (view.stored(field).kind === "set" ? names : []).map(
       (name) => [name, now.get(name) ?? []] as const,
@@ -128,15 +121,16 @@ export async function editsOfUpdates(
     const seen = await seenValues(table, seenView, update, { resolves, edited });
     const values = await withUnknownOf(table, edited, field, seen, own(fields, field));
     const stored = { seen: seenView.stored(field), now: view.stored(field) };
-    const change = { ...stored, values, known: seen, output: own(fields, field), resolves };
-    const kind = stored.seen.kind ?? stored.now.kind;
-    const merges = kind !== undefined && isContainer(kind, values[0]);
-    edits.push(
-      merges ? mergingEdits(table, field, kind, change) : plainEdits(table, field, change),
-    );
+    const keepsSeen = mayLoseUnknown(table, field, own(edited, field), seen) && !resolves;
+    const output = own(fields, field);
+    const isAbsent = seen.every((each) => each.version === undefined && each.output === undefined);
+    const empty = isAbsent ? await emptyOriginal(table, edited, field) : undefined;
+    const change = { ...stored, values, known: seen, output, resolves, keepsSeen, empty };
+    edits.push(editsOfField(table, field, change));
   }
 
-  // Merged fields, and the values that a removal uncovers, can differ from what was checked.
+  // What the record will show can differ from what was checked: Ann's label merges with Bob's, and
+  // the two may be too many for the schema.
   const after = contentOf(viewOf(new Map([...now, ...afterEdits(now, edits.flat())])).versions());
   if (content === current && !isSame(after, patched(current, patch))) {
     const result = await check(table, after);
@@ -151,7 +145,7 @@ function checkKnown(table: Table, { names }: Valid, given: Fields): void {
     if (value !== undefined && !names.includes(field))
       throw new InvalidValueError(`The schema has no field ${JSON.stringify(field)}`, field);
   for (const field of names) {
-    const owner = fieldOfName(table, baseNames(table, field)[0]);
+    const owner = fieldOfName(table, originalNames(table, field)[0]);
     const hint = `Give ${field} another name in storedAs.`;
     if (owner !== field)
       throw new InvalidOptionError(`The fields ${owner} and ${field} would share a key`, { hint });
@@ -174,7 +168,7 @@ async function storable(
     const result = await check(table, patched(content, { ...patch, [field]: candidate }));
     if (result.type === "invalid" || !isSame(own(result.fields, field), output)) continue;
     patch[field] = candidate;
-    if (!isSame(withUnknown(candidate, value, candidate), candidate))
+    if (hasUnknown(value, candidate))
       warn(table, `the schema strips a part of the field ${field}. That part is not stored.`);
   }
   return { patch, fields };
@@ -209,7 +203,8 @@ async function seenValues(
     const checkIn = (record: Fields): Promise<Checked> =>
       check(table, patched(record, { [field]: version }));
     let checked = await checkIn(content);
-    // Only a valid record shows what the schema strips, and the edit may be a repair.
+    // A schema returns no output for an invalid record. If this edit repairs the record, the old
+    // value is checked inside the repaired one, to learn which of its properties the app has seen.
     if (checked.type === "invalid" && (at === 0 || !base.opened.isChecked))
       checked = await checkIn(edited);
     if (checked.type === "valid")
@@ -235,12 +230,14 @@ async function withUnknownOf(
   const value = own(content, field);
   const graft = (edited: unknown, from: SeenValue): unknown =>
     withUnknown(edited, from.input, from.output);
-  // The first graft wins a property that several have, and the chosen value goes first.
+  // Each seen value gives one result, in which its own unknown properties win. The value that the
+  // user has chosen in a conflict comes first, so that its result is the shown one.
   const startingWith = (first: SeenValue): unknown => [first, ...seen].reduce(graft, value);
   const chosen = seen.filter(({ output }) => isSame(output, value));
   const values: unknown[] = [];
   for (const each of unique([...chosen, ...seen].map(startingWith))) {
-    // `upgrade` or a transform may use a property that the output lacks. It must then go.
+    // If `upgrade` turns an old `urgent: true` into a priority, keeping `urgent` would override the
+    // priority that the user has just set. Such a result is left out.
     const result = isSame(each, value) || (await check(table, { ...content, [field]: each }));
     if (result === true || (result.type === "valid" && isSame(own(result.fields, field), output)))
       values.push(each);
@@ -248,86 +245,34 @@ async function withUnknownOf(
   return values.length > 0 ? values : [value];
 }
 
-interface FieldChange {
-  readonly seen: StoredField;
-  readonly now: StoredField;
-  /** The first is the new value. */
-  readonly values: readonly unknown[];
-  /** The values that it replaces, the shown one first. */
-  readonly known: readonly SeenValue[];
-  /** The new value as the schema returns it. */
-  readonly output: unknown;
-  readonly resolves: boolean;
+/**
+ * The original for a field that merges, if the user adds its first member. If each of 70 offline
+ * voters made their own vote the original, its key could not hold them all. An empty one is the
+ * same for all, and each vote is then a part.
+ *
+ * @returns `undefined` if the schema refuses an empty value, or the user has passed several members
+ */
+async function emptyOriginal(table: Table, edited: Fields, field: string): Promise<unknown> {
+  const kind = table.merge.get(field);
+  if (kind === undefined || kind === "latest") return undefined;
+  const value = own(edited, field);
+  const isOnePart = partsOfOriginal(kind, field, value).length === 1;
+  if (!isOnePart || Object.keys(value as object).length > 1) return undefined;
+  const empty = kind === "set" ? [] : {};
+  const checked = await check(table, { ...edited, [field]: empty });
+  return checked.type === "valid" && isSame(own(checked.fields, field), empty) ? empty : undefined;
 }
 
-/** Writes a value that does not merge. */
-function plainEdits(table: Table, field: string, { seen, values, known }: FieldChange): NameEdit[] {
-  const isRemoval = values[0] === undefined;
-  // A removal leaves no value to show, so any other that it had read would take its place.
-  const replacesAll = isRemoval || isContainer(seen.kind, known[0]?.version);
-  const replaced = replacesAll
-    ? seen.base.map(valueOfVersion)
-    : known.map(({ version }) => version);
-  const isKnown = among(seen.base.length === 0 ? [undefined] : replaced);
-  const replaces = table.merge.get(field) === "latest" ? () => true : isKnown;
-  return [
-    ...baseEdits(table, field, { values: isRemoval ? [] : values, replaces }),
-    ...removingParts(seen),
-  ];
-}
-
-/** Writes the difference to a set or an object that the user has seen. */
-function mergingEdits(
+/** Warns if the items of an edited list cannot be matched with those that the user has seen. */
+function mayLoseUnknown(
   table: Table,
   field: string,
-  kind: PartKind,
-  change: FieldChange,
-): NameEdit[] {
-  const { now, values, known, output, resolves } = change;
-  const [value] = values;
-  const isMerged = (each: unknown): boolean => isContainer(kind, each);
-  const hasBase = ({ base }: StoredField): boolean => base.map(valueOfVersion).some(isMerged);
-  const others = known.map(({ version }) => version).filter((each) => !isMerged(each));
-  const isOther = among([undefined, ...others]);
-  const byDefault = hasBase(change.seen) ? undefined : known[0]?.output;
-  if (!hasBase(change.seen) && !isMerged(byDefault) && change.seen.parts.size === 0) {
-    if (kind === "set") checkMembers(field, value as unknown[]);
-    // Another device may write an equal first value, and then parts that would hide this one.
-    const parts = partsOfBase(kind, change.seen.name, value);
-    return [
-      ...baseEdits(table, field, { values, replaces: isOther }),
-      ...parts.map(([name, part]) => ({ name, values: [part], replaces: among([part]) })),
-    ];
-  }
-
-  // The schema's default becomes the base, so that two users who edit it do not conflict.
-  const base = isMerged(byDefault) ? [unstored(byDefault)] : change.seen.base;
-  const seen = { ...change.seen, kind, base };
-  // An object's base is written with each part, or a concurrent removal would leave half of it.
-  const kept = (hasBase(now) ? now : seen).base.find((each) => isMerged(valueOfVersion(each)));
-  const isNeeded = kind === "fields" || !hasBase(now) || others.some((each) => each !== undefined);
-  const again = kept && {
-    values: [valueOfVersion(kept)],
-    replaces: (each: unknown) => isOther(each) || isSame(each, valueOfVersion(kept)),
-    writtenAtMs: kept.writtenAt?.getTime() ?? 0,
-  };
-  const isChanged = (name: string): boolean =>
-    !isSame(own(output, name), own(known[0]?.output, name)) || own(value, name) === undefined;
-  const parts =
-    kind === "set"
-      ? setEdits(seen, now, value as unknown[])
-      : nestedEdits(seen, now, values, { isChanged, resolves });
-  const writesBase = again && isNeeded && !("isDefault" in kept) && (parts.length > 0 || resolves);
-  return [...(writesBase ? baseEdits(table, field, again) : []), ...parts];
-}
-
-function baseEdits(table: Table, field: string, edit: Omit<NameEdit, "name">): NameEdit[] {
-  const [name, also] = baseNames(table, field);
-  if (also === undefined) return [{ ...edit, name }];
-  // A head has the value under only one of the names.
-  const replaces = (each: unknown): boolean => each === undefined || edit.replaces(each);
-  return [
-    { ...edit, name, replaces },
-    { name: also, values: [], replaces },
-  ];
+  value: unknown,
+  seen: readonly SeenValue[],
+): boolean {
+  let isInDoubt = false;
+  for (const { input, output } of seen) withUnknown(value, input, output, () => (isInDoubt = true));
+  const doubt = `an edit has changed an item of ${field} that has properties which the schema lacks`;
+  if (isInDoubt) warn(table, `${doubt}. To keep them, give each item an id.`);
+  return isInDoubt;
 }

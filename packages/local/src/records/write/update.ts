@@ -4,14 +4,19 @@
  *
  * @see SPEC.md C-2
  */
-import { type Fields, planEdit, valueOfVersion } from "@vclock/protocol/internal";
+import {
+  DEFAULT_WRITTEN_AT_MS,
+  type Fields,
+  planEdit,
+  valueOfVersion,
+} from "@vclock/protocol/internal";
 import { InvalidOptionError, InvalidValueError } from "@vclock/sdk";
 import type { Change, Plan } from "./apply.js";
 import type { AnyRecord } from "../model/decode.js";
 import { editsOfUpdates, type FieldUpdate } from "./edits.js";
 import {
   afterEdits,
-  baseNames,
+  originalNames,
   exists,
   fieldOfName,
   isField,
@@ -60,10 +65,16 @@ export function updatesOf(
   // After a rejected insert, none of the record's values is stored.
   const isUndone = now.state === "absent" && table.foundation?.undone(now.key) !== undefined;
   const isDefault = (field: string): boolean =>
-    storesDefaults && fields[field] !== undefined && !base.named.has(baseNames(table, field)[0]);
+    storesDefaults && fields[field] !== undefined && !hasChosenValue(table, base, field);
   return Object.entries(fields)
     .filter(([field, value]) => isUndone || isDefault(field) || base.isChangedBy(field, value))
     .map(([field, value]) => ({ field, value, base }));
+}
+
+/** The default of an upsert that has not synced does not count, because a pull may drop it. */
+function hasChosenValue(table: Table, base: EditBase, field: string): boolean {
+  const versions = base.named.get(originalNames(table, field)[0]);
+  return versions !== undefined && versions[0]?.writtenAt?.getTime() !== DEFAULT_WRITTEN_AT_MS;
 }
 
 /** Writes these fields in place of all their values that the base has in conflict. */
@@ -101,11 +112,16 @@ export function save(
   latest: EditBase,
   started: (attempt: Attempt) => void,
 ): Change {
-  const plan = async (now: Stored, tableInTransaction: Table): Promise<Plan> => {
+  const plan: Change["plan"] = async (now, tableInTransaction, transaction) => {
     checkNotDeleted(table, now, updates[0].base);
-    const planned = await planUpdates(tableInTransaction, now, latest, updates);
+    const changed = updates.filter(
+      ({ field, value, base, followsEdit }) => !followsEdit || base.isChangedBy(field, value),
+    );
+    const planned = await planUpdates(tableInTransaction, now, latest, changed);
     if (planned.attempt) started(planned.attempt);
-    return planned;
+    const [write, ...others] = planned.writes.flat();
+    const isCancelled = write && others.length === 0 && (await transaction.cancelEdit(write));
+    return isCancelled ? { ...planned, writes: [] } : planned;
   };
   return { table, id: latest.opened.id, plan };
 }

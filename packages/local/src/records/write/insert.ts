@@ -1,0 +1,106 @@
+/**
+ * Plans the changes that create a record. A device knows only its own copy, so two devices can
+ * insert the same id. They then get one record, and neither may hide the other's values.
+ *
+ * @see SPEC.md C-1, C-8
+ */
+import {
+  DEFAULT_WRITTEN_AT_MS,
+  fieldKey,
+  type Fields,
+  own,
+  planInsert,
+  type RecordWrite,
+} from "@vclock/protocol/internal";
+import { RecordExistsError } from "../api.js";
+import { authorField, idIn } from "../model/authors.js";
+import type { AnyRecord } from "../model/decode.js";
+import { EditBase, tick } from "../model/edit-base.js";
+import { originalNames, exists, unstored } from "../model/fields.js";
+import { defaultIdOf, newId } from "../model/ids.js";
+import { partsOfOriginal } from "../model/parts.js";
+import { fieldsOf } from "../model/schema.js";
+import type { Stored } from "../model/stored.js";
+import { type Table, warn } from "../model/table.js";
+import type { Change, Plan } from "./apply.js";
+import { checkNew } from "./edits.js";
+import { noteSave } from "./recent.js";
+import { targetOfId } from "./target.js";
+import { update } from "./update.js";
+
+const UNUSED_ID =
+  "the schema's id is not used, and new records get generated ids. " +
+  "Pass an id to insert, or leave id out of the schema.";
+
+/** @param inserted gets the new record */
+export function insert(table: Table, given: object, inserted?: (made: AnyRecord) => void): Change {
+  const fields = fieldsOf(given);
+  const passedId = (given as { id?: string }).id;
+  const defaultId = passedId === undefined ? defaultIdOf(table) : undefined;
+  const id = passedId ?? idIn(table, defaultId ?? newId());
+  const isNew = passedId === undefined && defaultId === undefined;
+  const plan = async (now: Stored, tableInTransaction: Table): Promise<Plan> => {
+    if (exists(table, now))
+      throw new RecordExistsError(`${now.key} exists`, { hint: "Use update or upsert." });
+    const { content, shown, hasId } = await checkNew(tableInTransaction, fields);
+    if (hasId && isNew) warn(table, UNUSED_ID);
+    const { stored, isOneKey } = layoutOf(table, content, isNew ? [] : Object.keys(content));
+    const named = new Map(Object.entries(stored).map(([name, value]) => [name, [unstored(value)]]));
+    const heads = [unstored(isOneKey ? stored : true)];
+    const base = new EditBase(table, { id, named, heads, shown, isChecked: true }, tick());
+    inserted?.(base.attachTo({ id, ...shown, ...authorField(table, id) }));
+    return { writes: planInsert(now, stored, isOneKey), done: () => noteSave(table, id) };
+  };
+  return { table, id, isNew, plan };
+}
+
+/**
+ * The schema's defaults are stored, or one such as the current date would differ in each read. But
+ * Ann's new phone may upsert settings that the servers already have, and the default theme must not
+ * hide her choice. So a default is dated as the oldest value, and the device drops it if a pull
+ * brings another.
+ */
+export function upsert(table: Table, given: object): Change {
+  const fields = fieldsOf(given);
+  const { id } = given as { id: string };
+  const asUpdate = update(table, targetOfId(id), given);
+  const plan: Change["plan"] = async (now, tableInTransaction, transaction) => {
+    if (exists(table, now)) return asUpdate.plan(now, tableInTransaction, transaction);
+    const { content } = await checkNew(tableInTransaction, fields);
+    const passed = Object.keys(content).filter((field) => own(fields, field) !== undefined);
+    const defaults = Object.keys(content).filter((field) => !passed.includes(field));
+    const defaultKeys = new Set(
+      defaults.map((field) => fieldKey(now.key, originalNames(table, field)[0])),
+    );
+    const dated = (write: RecordWrite): RecordWrite =>
+      defaultKeys.has(write.key) ? { ...write, writtenAtMs: DEFAULT_WRITTEN_AT_MS } : write;
+    const { stored, isOneKey } = layoutOf(table, content, passed);
+    const writes = planInsert(now, stored, isOneKey).map((group) => group.map(dated));
+    return { writes, done: () => noteSave(table, id) };
+  };
+  return { table, id, plan };
+}
+
+/**
+ * The values of a new record by their names in the keys, and its layout.
+ * @param contested the fields that another device may insert too. Those that merge need parts
+ */
+function layoutOf(
+  table: Table,
+  content: Fields,
+  contested: readonly string[],
+): { stored: Fields; isOneKey: boolean } {
+  const originals = Object.entries(content).map(
+    ([field, value]) => [originalNames(table, field)[0], value] as const,
+  );
+  const parts = [...table.merge].flatMap(([field, kind]) =>
+    kind === "latest" || !contested.includes(field)
+      ? []
+      : partsOfOriginal(kind, originalNames(table, field)[0], own(content, field)),
+  );
+  const all = [...originals, ...parts];
+  return {
+    stored: Object.fromEntries(all),
+    isOneKey: table.oneKey && all.length === originals.length,
+  };
+}
