@@ -32,7 +32,7 @@ export const EXCUSES = {
   ],
   "an admin's delete takes a backend's edit with it": [
     "apps/rules.md",
-    "A backend's edit at the same time leaves it either whole or deleted.",
+    "either whole or deleted. In the second case, that edit is lost",
   ],
   "the release erases nested fields": [
     RELEASES,

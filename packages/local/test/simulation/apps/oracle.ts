@@ -110,10 +110,9 @@ function hasDeleted({ stage, setAside }: Case, deletion: Delete, { mark, atMs }:
   return stage.ledger.isRestored && excuse(stage, "a restore takes an undo back");
 }
 
-function isDeletedByAdmin({ stage, account, card }: Case, { user }: Save): boolean {
+function isDeletedByAdmin({ stage, account }: Case, { user }: Save): boolean {
   if (!user.isBackend || !account.deletes.some(({ isForeign }) => isForeign)) return false;
-  const wasGone = card === undefined || account.isRevived;
-  return wasGone && excuse(stage, "an admin's delete takes a backend's edit with it");
+  return excuse(stage, "an admin's delete takes a backend's edit with it");
 }
 
 function isFaultOfRelease({ stage, account }: Case, { mark, user }: Save): boolean {

@@ -44,8 +44,8 @@ export class Stage {
     const servers = new Cluster(random, false, quotaBytes, ({ tuning, ...setup }) => {
       // Records rely on the real limit of siblings.
       const { siblingsMax: _, ...others } = tuning;
-      // A client also relies on the real size of a page, which has a whole record from one moment.
-      const { keysPageMax: __, ...forClients } = others;
+      // A client also relies on the real size of a page, into which a whole record fits (C-1).
+      const { keysPageMax: __, pullBytesMax: ___, ...forClients } = others;
       return {
         ...setup,
         tuning: swarm.backend ? forClients : others,
