@@ -132,7 +132,7 @@ export interface ChangeTraits {
    * at the quota. The servers store nothing under its key, so the copy must not keep its value.
    */
   readonly asksForAccess?: boolean;
-  /** A pull may make it needless, so after connecting, the device pulls before it pushes. */
+  /** A pull may make it needless, so it is sent only when the copy has caught up with its key. */
   readonly awaitsPull?: boolean;
   /** It fails at the quota, instead of waiting for room in front of the user's changes. */
   readonly failsAtQuota?: boolean;

@@ -146,6 +146,11 @@ export interface Row {
 
 export const NO_ROW: Row = { versions: [], changes: [], rejected: [], lost: [], aliases: [] };
 
+/** Whether the servers may have applied a change in an earlier push, although it has no receipt. */
+export function mayHaveArrived({ wasSent, wasRefused }: Change): boolean {
+  return wasSent === true && !wasRefused;
+}
+
 /** Whether a row has pending or rejected changes, or lost versions. */
 export function isEdited({ changes, rejected, lost }: Row): boolean {
   return changes.length + rejected.length + lost.length > 0;

@@ -124,6 +124,35 @@ describe("an upsert of a new record", () => {
   );
 });
 
+describe("the default of an upsert", () => {
+  const schema = z.object({ theme: z.string().default("light") });
+
+  test("waits for a prefix that the copy has just begun to follow", async () => {
+    const { ann, cluster } = await startBoard();
+    await collection(ann.local, "a/new/", { schema }).insert({ id: "1", theme: "dark" });
+    for (let at = 0; at < 6; at++) await ann.local.update(`a/new/-${at}`, randomBytes(500_000));
+    await ann.sync();
+    const cy = await openLinked(cluster.ports[0], { token: "cy", prefixes: ["a/cards/"] });
+    await cy.sync();
+    await cy.local.follow("a/new/");
+    const settings = collection(cy.local, "a/new/", { schema });
+    await settings.upsert({ id: "1" });
+    await cy.sync();
+    expect(await settings.get("1")).toEqual({ id: "1", theme: "dark" });
+  });
+
+  test("takes the place of a value that its user has deleted for good", async () => {
+    const { ann, bob, sync } = await startBoard();
+    const [anns, bobs] = [ann, bob].map(({ local }) => collection(local, "a/new/", { schema }));
+    await anns.insert({ id: "1", theme: "dark" });
+    await sync().then(ann.goOffline);
+    await anns.delete("1", { forever: true });
+    await anns.upsert({ id: "1" });
+    await sync();
+    expect(await bobs.get("1")).toEqual({ id: "1", theme: "light" });
+  });
+});
+
 describe("a schema's default for id", () => {
   const notesWith = async (id: z.ZodType<string>) =>
     collection(await open(), "a/", { schema: z.object({ id, title: z.string() }) });

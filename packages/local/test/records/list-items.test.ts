@@ -61,3 +61,15 @@ test("items keep their fields if the old app's schema leaves out others", async 
   await collection(local, "a/", { schema: z.object({ steps }) }).update(id, { steps: [B, C] });
   expect(await notes.get(id)).toEqual({ id, steps: [BOBS, C] });
 });
+
+test("an id that only a default gives to an item does not count", async () => {
+  const warned = warnings();
+  const local = await open();
+  const notes = collection(local, "a/", { schema: z.object({ steps: z.array(NewStep) }) });
+  const step = Step.extend({ id: z.string().default(() => `${Math.random()}`) });
+  const older = collection(local, "a/", { schema: z.object({ steps: z.array(step) }) });
+  const { id } = await notes.insert({ steps: [ANNS] });
+  await older.update(id, { steps: [...(await older.get(id))!.steps, C] });
+  expect((await notes.get(id))?.$conflicts?.steps?.[1].value).toEqual([ANNS]);
+  expect(warned).toHaveLength(1);
+});

@@ -82,3 +82,22 @@ describe.each(LAYOUTS)("with %o", (layout) => {
     expect(await polls.get(id)).toEqual({ id, title: "poll", answers: { ann: "yes" }, tags: [] });
   });
 });
+
+test("shortening a first value at the quota hides no concurrent edit of its parts", async () => {
+  const { device, local, client } = await startQuota();
+  const polls = collection(local, "a/", { schema, merge });
+  const others = collection(client, "a/", { schema, merge });
+  const long = "x".repeat(100);
+  const { id } = await polls.insert({ answers: { ann: long, bob: "no" }, tags: [long] });
+  await polls.update(id, { answers: { ann: long, bob: "maybe" }, tags: [long, "old"] });
+  await device.sync();
+  const before = (await others.get(id))!;
+  const large = await polls.insert({ title: TOO_MUCH });
+  await reachQuota(device);
+  const seen = (await polls.get(id))!;
+  await others.update(before, { answers: { ann: long, bob: "yes" }, tags: [long] });
+  await polls.update(seen, { answers: { ann: "yes", bob: "maybe" }, tags: ["old"] });
+  await polls.delete(large);
+  await drain(device);
+  expect(await others.get(id)).toMatchObject({ answers: { ann: "yes", bob: "yes" }, tags: [] });
+});

@@ -15,7 +15,8 @@ import { inFlight, nextPush, type Push, type PushOptions } from "../outbox/push.
 import { nextAttempt, type Round } from "../outbox/quota.js";
 import { refused, splitBatch } from "../outbox/refusal.js";
 import { mayActFor } from "../owner.js";
-import { type Failure, StateChanges } from "../state.js";
+import type { ChangeTraits } from "../rules.js";
+import { type Change, type Failure, StateChanges } from "../state.js";
 import type { Connection } from "./connection.js";
 import { Backoff, type Core } from "./core.js";
 import { type Connector, SIGNED_OUT } from "./connector.js";
@@ -121,7 +122,8 @@ export class Pusher {
     }
     if (connection !== undefined) this.#transmitter.advance();
     if (connection === undefined || this.#isBusy || !this.#puller.allowsPush(connection)) return;
-    if (!this.#backoff.isOver || !this.#rate.isDue || this.#awaitsPull()) return;
+    if (!this.#backoff.isOver || !this.#rate.isDue) return;
+    if (this.#awaitsPull(new StateChanges(core.state), connection)) return;
     const upload = this.#upload;
     const { forks } = core.meta;
     const isValid =
@@ -143,12 +145,16 @@ export class Pusher {
     this.#begin(connection);
   }
 
-  /** If pulls fail, the outbox does not wait for them. */
-  #awaitsPull(): boolean {
-    if (this.#puller.isOnline || this.#puller.error !== undefined) return false;
-    const delta = new StateChanges(this.#core.state);
-    for (const change of delta.base.unsent.values())
-      if (delta.rules.classifyChange(delta, change).awaitsPull) return true;
+  /** If pulls fail, the outbox does not wait for them. Nor does a change that goes first. */
+  #awaitsPull(delta: StateChanges, connection: Connection): boolean {
+    const { isOnline, error } = this.#puller;
+    const { copied } = delta.meta;
+    const loading = this.#puller.prefixesAt(connection).filter((each) => !copied.includes(each));
+    if (error !== undefined || (isOnline && loading.length === 0)) return false;
+    const traitsOf = (change: Change): ChangeTraits => delta.rules.classifyChange(delta, change);
+    if (delta.unsentAccessChanges().some((each) => traitsOf(each).goesFirst)) return false;
+    for (const change of delta.unsent())
+      if ((!isOnline || isWithin(loading, change.key)) && traitsOf(change).awaitsPull) return true;
     return false;
   }
 
@@ -198,6 +204,8 @@ export class Pusher {
     options: PushOptions,
   ): Sent | undefined {
     if (!mayActFor(delta.meta.owner, connection.user)) return undefined;
+    // An idle device stores its push together with the edit, which `advance` has not seen yet.
+    if (this.#awaitsPull(delta, connection)) return undefined;
     const limits = { parts: options.parts, valueBytesMax: this.#core.config.valueBytesMax };
     const attempt = round && nextAttempt(delta, round, limits);
     const chosen = round && (attempt?.changes ?? []);

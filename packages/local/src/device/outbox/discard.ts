@@ -1,7 +1,13 @@
 /** Discards changes for the app. @see SPEC.md D-7 */
 import { barUploads } from "../files/jobs.js";
 import type { PushedChanges } from "../meta.js";
-import { type Change, type StateChanges, type Failure, groupsOf } from "../state.js";
+import {
+  type Change,
+  type StateChanges,
+  type Failure,
+  groupsOf,
+  mayHaveArrived,
+} from "../state.js";
 import { withDependents } from "./dependencies.js";
 import { originalsOf, separateUnsent } from "./merged.js";
 import { reject } from "./outcome.js";
@@ -33,7 +39,7 @@ export function discard(
     setUnwanted(delta, serial, waits);
     return waits ? "in-flight" : "maybe-applied";
   }
-  if (isDoubtful || (change.wasSent && !change.wasRefused)) return "maybe-applied";
+  if (isDoubtful || mayHaveArrived(change)) return "maybe-applied";
   const dropped = discardUnsent(delta, change);
   rejectRestOfSeries(delta, change);
   delta.rules.afterDiscard(delta, dropped);

@@ -18,7 +18,9 @@
 import {
   among,
   byTime,
+  type Fields,
   isPlainObject,
+  isSameData,
   latestFirst,
   type NameEdit,
   own,
@@ -242,6 +244,34 @@ function hidesOriginal(part: Versions | undefined): boolean {
   return part !== undefined && !part.some((each) => valueOfVersion(each) === AS_IN_ORIGINAL);
 }
 
+/**
+ * A new original for an edited value. A part that Ann has not changed stays a part: Bob may be
+ * replacing it, and its value in her original would hide his edit.
+ *
+ * @returns that original, and the field with only the parts that it makes needless
+ */
+export function foldParts(
+  seen: StoredField,
+  value: unknown,
+): { readonly original: unknown; readonly folded: StoredField } {
+  const shown = valueOfVersion(mergedVersions(seen)[0]);
+  const old = valueOfVersion(seen.original[0]);
+  const at = (container: unknown, member: Member): unknown =>
+    Array.isArray(container)
+      ? container.find((each) => each === member)
+      : own(container, `${member}`);
+  const stays = (member: Member): boolean =>
+    seen.parts.get(member)?.some((each) => valueOfVersion(each) !== AS_IN_ORIGINAL) === true &&
+    at(value, member) !== undefined &&
+    isSameData(at(value, member), at(shown, member));
+  const staying = [...seen.parts.keys()].filter(stays);
+  const original = Array.isArray(value)
+    ? value.filter((member: Member) => !stays(member) || at(old, member) !== undefined)
+    : patched(value as Fields, Object.fromEntries(staying.map((name) => [name, at(old, name)])));
+  const parts = new Map([...seen.parts].filter(([member]) => !stays(member)));
+  return { original, folded: { ...seen, parts } };
+}
+
 /** Removes all parts that the user has seen. */
 export function removingParts({ kind, name, parts }: StoredField): NameEdit[] {
   return Array.from(parts, ([member, versions]) => ({
@@ -251,7 +281,6 @@ export function removingParts({ kind, name, parts }: StoredField): NameEdit[] {
   }));
 }
 
-/** Returns a test for whether a value equals one of these. */
 function isMember(value: unknown): value is Member {
   return typeof value === "string" || typeof value === "boolean" || Number.isFinite(value);
 }

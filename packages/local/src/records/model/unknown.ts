@@ -62,10 +62,12 @@ function itemsWithUnknown(
     return item;
   });
   // Of two items that look alike, the user may have removed either.
-  const mayLiveOn = (item: unknown): boolean =>
-    own(item, "id") === undefined &&
-    (added.length > 0 || edited.some((each) => isSame(each, item)));
-  if ([...gone].some((at) => mayLiveOn(shown[at]) && hasUnknown(storedAt(at), shown[at])))
+  const mayLiveOn = (at: number): boolean =>
+    added.length > 0 || edited.some((each) => isSame(each, shown[at]));
+  // An id that is not stored, as from a default, differs in each read.
+  const lacksId = (at: number): boolean =>
+    [shown[at], storedAt(at)].some((each) => own(each, "id") === undefined);
+  if ([...gone].some((at) => lacksId(at) && mayLiveOn(at) && hasUnknown(storedAt(at), shown[at])))
     onDoubt();
   return items;
 }

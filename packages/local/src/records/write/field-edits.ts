@@ -16,6 +16,7 @@ import {
 import { originalNames, unstored } from "../model/fields.js";
 import {
   checkMembers,
+  foldParts,
   isContainer,
   mergedVersions,
   nestedEdits,
@@ -158,19 +159,22 @@ function isUnconfirmed(version: RecordVersion): boolean {
   return "pending" in version && !("isWrittenBack" in version);
 }
 
-/** Makes the new value the field's original, in place of the old one and its parts. */
+/** Makes the new value the field's original, in place of the old one and most of its parts. */
 function replacingOriginal(
   table: Table,
   field: string,
   kind: PartKind,
-  { seen, values }: FieldChange,
+  { seen, values: [value] }: FieldChange,
 ): NameEdit[] {
-  if (kind === "set") checkMembers(field, values[0] as unknown[]);
+  if (kind === "set") checkMembers(field, value as unknown[]);
+  const { original, folded } = foldParts(seen, value);
   const replaces = among(seen.original.map(valueOfVersion));
   // The parts that protect a value from those of a concurrent insert must stay.
-  const protecting = new Map(partsOfOriginal(kind, seen.name, values[0]));
-  const removals = removingParts(seen).filter((each) => !each.replaces(protecting.get(each.name)));
-  return [...originalEdits(table, field, { values, replaces }), ...removals];
+  const protecting = new Map(partsOfOriginal(kind, seen.name, original));
+  const removals = removingParts(folded).filter(
+    (each) => !each.replaces(protecting.get(each.name)),
+  );
+  return [...originalEdits(table, field, { values: [original], replaces }), ...removals];
 }
 
 function originalEdits(table: Table, field: string, edit: Omit<NameEdit, "name">): NameEdit[] {

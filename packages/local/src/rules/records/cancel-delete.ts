@@ -1,5 +1,5 @@
 /** Undoes a delete that is still in the outbox, so that no server ever sees it. @see SPEC.md C-5 */
-import { type Change, groupsOf, type StateChanges } from "../../device/state.js";
+import { type Change, groupsOf, mayHaveArrived, type StateChanges } from "../../device/state.js";
 import { NO_EFFECT } from "./write-back.js";
 
 /**
@@ -12,7 +12,7 @@ export function cancelDelete(delta: StateChanges, head: string): boolean {
   const [group = []] = groupsOf(delta.unsent(last.group[0]));
   const own = group.filter(({ key }) => key === head || key.startsWith(`${head}/`));
   const mayGo = (change: Change): boolean =>
-    !(change.wasSent && !change.wasRefused) &&
+    !mayHaveArrived(change) &&
     change.merged === undefined &&
     change.replaces?.length === 0 &&
     delta.row(change.key).changes.at(-1) === change;

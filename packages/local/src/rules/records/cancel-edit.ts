@@ -8,7 +8,7 @@
 import { isSameData, type RecordWrite } from "@vclock/protocol/internal";
 import { decodeVersion } from "@vclock/sdk";
 import { localDot } from "../../device/meta.js";
-import type { Change, StateChanges } from "../../device/state.js";
+import { type Change, mayHaveArrived, type StateChanges } from "../../device/state.js";
 
 /** The unsent change that a write would replace by the value that the servers have anyway. */
 export function findErasedEdit(delta: StateChanges, write: RecordWrite): Change | undefined {
@@ -16,7 +16,7 @@ export function findErasedEdit(delta: StateChanges, write: RecordWrite): Change 
   const [version] = versions;
   const [change] = changes;
   if (!version || !change || versions.length + changes.length + lost.length > 2) return undefined;
-  const isUnsent = change.push === undefined && !(change.wasSent && !change.wasRefused);
+  const isUnsent = change.push === undefined && !mayHaveArrived(change);
   const isPlainEdit = change.group[1] === 1 && !change.writeBack && !change.merged;
   if (!isUnsent || !isPlainEdit || !write.context.covers(localDot(delta.meta, change)))
     return undefined;

@@ -8,16 +8,19 @@
  */
 import { DEFAULT_WRITTEN_AT_MS } from "@vclock/protocol/internal";
 import type { Change, StateChanges } from "../../device/state.js";
-import { NO_EFFECT } from "./write-back.js";
+import { withRealDots } from "../../device/view.js";
 
 export function isDefault({ writeBack, atMs, value }: Change): boolean {
   return writeBack !== undefined && atMs === DEFAULT_WRITTEN_AT_MS && value !== undefined;
 }
 
+/** Looks at all defaults, because the value may have come earlier, as before a guest signed in. */
 export function dropDefaultsAfterPull(delta: StateChanges): void {
-  for (const { versions, changes } of delta.rows.values()) {
-    for (const change of changes)
-      if (versions.length > 0 && change.push === undefined && isDefault(change))
-        delta.setChange(change, NO_EFFECT);
+  for (const change of [...delta.unsent()].filter(isDefault)) {
+    const row = delta.row(change.key);
+    // The upsert may also stand for an earlier delete, so it still removes what it has replaced.
+    const replaced = withRealDots(delta.meta, row, change);
+    if (row.versions.some(({ dot }) => !replaced.covers(dot)))
+      delta.setChange(change, { value: undefined });
   }
 }
