@@ -3,7 +3,7 @@ import { fail } from "../history.js";
 import type { Actor } from "./actor.js";
 import { type Card, pickCard, shownIn } from "./cards.js";
 import { FormEditor } from "./editors.js";
-import { resolves, touch } from "./edits.js";
+import { isIncomplete, resolves, touch } from "./edits.js";
 import type { Save } from "./ledger.js";
 import { type Mark, marksIn } from "./marks.js";
 import { ADMIN } from "./rules.js";
@@ -42,7 +42,9 @@ export async function deleteCard(
   // It replaces the deletes that the copy has.
   if (current === undefined || current.$conflicts?.$deleted) account.spoilDeletes();
   // The release keeps only the shown values. A form may show values that the copy no longer has.
-  const isIntact = !forever && !user.isReleased && isSame(seen, current);
+  const keepsAll = !forever && !user.isReleased && isSame(seen, current);
+  // What is left of an incomplete record does not go into the trash.
+  const isIntact = keepsAll && !isIncomplete(current?.["$invalid"]);
   account.deletes.push({
     user,
     atMs: world.nowMs,

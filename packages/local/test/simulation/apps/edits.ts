@@ -218,7 +218,7 @@ async function newEditor({ random, swarm }: Stage, user: Actor): Promise<Editor 
   return editor;
 }
 
-function isIncomplete(invalid: unknown): boolean {
+export function isIncomplete(invalid: unknown): boolean {
   return String(invalid).includes("incomplete");
 }
 

@@ -21,19 +21,22 @@ export async function runJob(stage: Stage, backend: Backend, user: User): Promis
     enter(stage, backend, editor);
     await save(stage, backend, editor);
   };
+  const upsertCard = (): Promise<void> => upsert(stage, backend);
   const job = choose<() => Promise<unknown>>(random, [
     [8, () => edit(stage, backend)],
     [3, () => read(stage, backend)],
     [editor ? 1 : 2, () => openEditor(stage, backend)],
     [editor !== undefined && 4, saveOpened],
     [ledger.accounts.size < 3 && 1, () => insert(stage, backend)],
-    [swarm.upserts && 1, () => upsert(stage, backend)],
+    [swarm.upserts && 1, upsertCard],
     [1, () => resolveConflict(stage, backend)],
     [swarm.deletes && 5, () => deleteCard(stage, backend)],
     [swarm.deletes && ledger.deletes.length > 0 && 5, () => undo(stage, backend)],
     [swarm.deletes && swarm.purges && 1, () => purge(stage, backend)],
   ]);
-  const race = { passing: random.pick(PASSING), meanwhile: () => interfere(stage, user) };
+  // An upsert replaces all that it reads itself, so an edit before that read is no race.
+  const passing = Math.max(random.pick(PASSING), job === upsertCard ? 2 : 0);
+  const race = { passing, meanwhile: () => interfere(stage, user) };
   // The backend reads from the servers, so it has each delete that has reached them.
   ledger.syncing(backend)();
   await backend.work(job, random.chance(0.6) ? race : undefined);
