@@ -34,13 +34,13 @@ export async function deleteCard(
   const own = marksIn(current).filter((mark) => isOwn(account.saves.get(mark)));
   const seen = marksIn([card, form?.saved, own]);
   stage.tell(user, forever ? "deletes forever" : "deletes", id, seen, form ? "in the form" : "");
+  // It replaces the deletes that its user has. A backend's does so before its call has resolved.
+  if (current === undefined || current.$conflicts?.$deleted) account.spoilDeletes();
   const call = rows?.has(id)
     ? rows.delete(id, { metadata: { forever } }).isPersisted.promise
     : user.cards.delete(card, { forever });
   if (!(await resolves(stage, user, call))) return;
 
-  // It replaces the deletes that the copy has.
-  if (current === undefined || current.$conflicts?.$deleted) account.spoilDeletes();
   // The release keeps only the shown values. A form may show values that the copy no longer has.
   const keepsAll = !forever && !user.isReleased && isSame(seen, current);
   // What is left of an incomplete record does not go into the trash.

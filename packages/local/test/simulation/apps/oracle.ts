@@ -3,6 +3,7 @@ import { headKey } from "@vclock/protocol/internal";
 import { fail } from "../history.js";
 import type { Actor } from "./actor.js";
 import { type Card, CARDS, dayOf, shownIn } from "./cards.js";
+import { isIncomplete } from "./edits.js";
 import { excuse } from "./excuses.js";
 import type { Account, Delete, Save } from "./ledger.js";
 import { kindOf, type Mark, marksIn } from "./marks.js";
@@ -56,6 +57,8 @@ export async function checkUnchanged(stage: Stage, before: readonly Card[]): Pro
     if (isKept && shownIn(now).sort().join() === shownIn(card).sort().join()) continue;
     // If the editor's rescue was refused, a reader rescues the record later.
     if (isKept && card.$conflicts?.$deleted) excuse(stage, "a late rescue returns replaced values");
+    else if (isKept && isIncomplete(card["$invalid"]))
+      excuse(stage, "a refused rescue leaves a record incomplete");
     else if (!isLeftToRelease(stage, stage.ledger.of(card.id)))
       fail("time", `${summaryOf(card)} has become ${summaryOf(now)}`);
   }
