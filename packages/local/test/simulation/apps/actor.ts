@@ -4,6 +4,8 @@ import type { App, Card, Cards } from "./cards.js";
 import type { Editor, Rows } from "./editors.js";
 
 export abstract class Actor {
+  /** When its last change of an existing record began. */
+  calledAtMs = 0;
   hasMetQuota = false;
   /** The keys of all changes that the servers have refused, as the events have reported them. */
   readonly refusedKeys: string[] = [];

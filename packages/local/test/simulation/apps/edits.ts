@@ -141,6 +141,7 @@ export async function resolves(
   call: Promise<unknown>,
   wasInvalid: boolean = false,
 ): Promise<boolean> {
+  user.calledAtMs = stage.world.nowMs;
   try {
     await stage.finish("a change of a record", call);
     return true;
@@ -169,12 +170,21 @@ async function saved(
 ): Promise<void> {
   const account = stage.ledger.of(id);
   const atMs = stage.world.nowMs;
+  const beganAtMs = user.isBackend ? user.calledAtMs : atMs;
   const { program } = user;
   const marks = marksIn(fields);
   const added = marks.filter((mark) => !account.saves.has(mark));
   const replaced = seen.filter((mark) => !marks.includes(mark));
   for (const mark of added)
-    account.saves.set(mark, { mark, user, program, atMs, lastAtMs: atMs, isReplaced: false });
+    account.saves.set(mark, {
+      mark,
+      user,
+      beganAtMs,
+      program,
+      atMs,
+      lastAtMs: atMs,
+      isReplaced: false,
+    });
   for (const mark of replaced) account.replaced.add(mark);
   for (const each of account.saves.values()) each.isReplaced ||= account.replaced.has(each.mark);
   if ("note" in fields && fields["note"] === undefined) account.removed.add("note");

@@ -9,6 +9,8 @@ export interface Save {
   /** The tab or process that has made it. */
   readonly program: object;
   readonly atMs: number;
+  /** When its call began. Others can see a backend's save before its call resolves. */
+  readonly beganAtMs: number;
   /** When a user last saved a value that has it, such as an object with another nested field. */
   lastAtMs: number;
   /** Whether a user who saw it has saved something else in its place. */

@@ -101,10 +101,14 @@ function checkSaves(given: Case): void {
 }
 
 /** Whether a user has deleted this value, and nobody has undone that. */
-function hasDeleted({ stage, setAside }: Case, deletion: Delete, { mark, atMs }: Save): boolean {
+function hasDeleted(
+  { stage, setAside }: Case,
+  deletion: Delete,
+  { mark, beganAtMs }: Save,
+): boolean {
   const { user, seen, undoneBy } = deletion;
   const isKnown = user.app.kinds.includes(kindOf(mark));
-  if (!(isKnown ? seen.includes(mark) : atMs <= deletion.atMs)) return false;
+  if (!(isKnown ? seen.includes(mark) : beganAtMs <= deletion.atMs)) return false;
   if (undoneBy === undefined)
     return isKnown || excuse(stage, "an older app deletes fields that it does not know");
   // The undo was rejected or lost, and its user was told.
