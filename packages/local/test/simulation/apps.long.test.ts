@@ -37,6 +37,8 @@ it.each([
   [157_024, "an older app repairs a record that has a nested field it does not know"],
   [168_417, "a restore brings back a half deleted record whose rescue was refused"],
   [300_817, "the last request of a rescue arrives after a delete for good"],
+  [404_983, "the rescue of a record that a restore has lost is refused"],
+  [406_831, "a user inserts, edits and deletes a record offline, and the delete is rejected"],
 ])("seed %i, in which %s", async (seed) => {
   await expect(simulateApps(seed)).resolves.toBeDefined();
 });

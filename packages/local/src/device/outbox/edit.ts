@@ -40,6 +40,12 @@ export function edit(delta: StateChanges, edits: readonly Edit[]): CausalContext
   const isDropped = ({ group: [first, size] }: Change): boolean =>
     counts.get(first) === size && size === edits.length;
   const dropped = new Set(replaced.filter(isDropped));
+  // Offline, Ann inserts a card, edits it, and deletes it for good. Without the insert, the servers
+  // would get her edit alone, and keep it if they refuse the delete.
+  const staysBetween = (change: Change): boolean =>
+    delta.row(change.key).changes.some((each) => each.serial > change.serial && !dropped.has(each));
+  if (edits.every(({ value }) => value === undefined) && [...dropped].some(staysBetween))
+    dropped.clear();
   delta.setMeta({ serial: meta.serial + edits.length });
   return changes.map((change) =>
     change.amount === undefined ? replace(delta, change, dropped) : increment(delta, change),

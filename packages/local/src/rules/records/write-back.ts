@@ -22,6 +22,7 @@ import { localDot, timeOf } from "../../device/meta.js";
 import { headFinder, keyFinder } from "./collections.js";
 import { isSameValue, versionsOf } from "../../device/view.js";
 import { bytesOf } from "../../device/outbox/check.js";
+import { isOwnLoss } from "../../device/owner.js";
 import { edit } from "../../device/outbox/edit.js";
 
 /** Turns a change into one that does nothing. */
@@ -82,8 +83,8 @@ export function giveUpWriteBack(
     if (group.some((each) => isWrittenBackBy(each, "rescue"))) deleteFragment(delta, head);
   }
   const needOf = needFinder(delta);
-  const isMissed = (change: Change): boolean =>
-    delta.row(change.key).lost.some((each) => needOf(change.key, each));
+  const isMissed = ({ key: own }: Change): boolean =>
+    delta.row(own).lost.some((each) => needOf(own, each) ?? isOwnLoss(delta.meta, each));
   const count = (delta.meta.notTakenBack?.count ?? 0) + 1;
   if (resent.length > 0 || all.some(isMissed))
     delta.setMeta({ notTakenBack: { count, key, error } });

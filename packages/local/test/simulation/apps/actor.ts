@@ -2,6 +2,7 @@
 import { authorOfId } from "@vclock/protocol/internal";
 import type { App, Card, Cards } from "./cards.js";
 import type { Editor, Rows } from "./editors.js";
+import type { Mark } from "./marks.js";
 
 export abstract class Actor {
   /** When its last change of an existing record began. */
@@ -26,6 +27,15 @@ export abstract class Actor {
 
   get isReleased(): boolean {
     return this.app.version === "released";
+  }
+
+  /**
+   * A call with an id replaces what it reads itself. At a server, that can be newer than the last
+   * list.
+   * @returns gives what the next read has returned, if the actor reads at a server
+   */
+  watchRead(): () => Mark[] {
+    return () => [];
   }
 
   /** An app hides the controls for another author's record. */

@@ -15,6 +15,7 @@ import type { World } from "../world.js";
 import { Actor } from "./actor.js";
 import { type App, type Card, CARDS, type Cards } from "./cards.js";
 import type { Editor } from "./editors.js";
+import { type Mark, marksIn } from "./marks.js";
 
 export const BACKEND = "backend";
 
@@ -46,6 +47,8 @@ export class Backend extends Actor {
   readonly #stage: Stage;
   readonly #inFlight = new Set<Promise<unknown>>();
   #race: Race | undefined;
+  /** What each request for a page has returned, since the last call of `watchRead`. */
+  #pages: unknown[] = [];
 
   constructor(stage: Stage, app: App) {
     super(BACKEND, app);
@@ -53,7 +56,18 @@ export class Backend extends Actor {
     const shared = { settings, pool: { user: BACKEND } } as RoutedAccess["shared"];
     const route = { call: (plan: Plan) => this.#call(plan) } as RoutedAccess["route"];
     const client = new RoutedAccess(shared, route, undefined);
+    const page = client.page.bind(client);
+    client.page = async (...args) => {
+      const result = await page(...args);
+      this.#pages.push(result.reads.map(({ versions }) => versions));
+      return result;
+    };
     this.cards = collection(client, CARDS, app.options) as Cards;
+  }
+
+  override watchRead(): () => Mark[] {
+    this.#pages = [];
+    return () => marksIn(this.#pages[0]);
   }
 
   rows(): never {

@@ -39,11 +39,12 @@ export async function upsert(stage: Stage, user: Actor): Promise<void> {
   const before = await user.read(id);
   const fields = newCard(stage, user);
   stage.tell(user, "upserts", id, fields);
+  const read = user.watchRead();
   if (!(await resolves(stage, user, user.cards.upsert({ ...fields, id })))) return;
   account.spoilDeletes();
   account.isRevived = true;
   if (before === undefined || isIncomplete(before["$invalid"])) account.dropOptional();
-  await saved(stage, user, id, fields, marksIn(before));
+  await saved(stage, user, id, fields, marksIn([before, before && read()]));
 }
 
 export async function openEditor(stage: Stage, user: Actor): Promise<void> {
