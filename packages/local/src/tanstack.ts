@@ -212,12 +212,12 @@ class Adapter {
 function noticeDates(rows: SyncParams["collection"]): void {
   if (Object.hasOwn(rows, "update")) return;
   const original = rows.update.bind(rows) as (...args: unknown[]) => never;
-  const noticing = (edit: Function) => (drafts: AnyRecord | AnyRecord[]) => {
+  const withDates = (edit: Function) => (drafts: AnyRecord | AnyRecord[]) => {
     edit(drafts);
     for (const draft of [drafts].flat()) assignDates(draft, rows.get(draft.id) ?? {});
   };
   rows.update = (...args: unknown[]) =>
-    original(...args.map((each) => (typeof each === "function" ? noticing(each) : each)));
+    original(...args.map((each) => (typeof each === "function" ? withDates(each) : each)));
 }
 
 function assignDates(draft: Fields, before: object): void {

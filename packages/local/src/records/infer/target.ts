@@ -119,6 +119,6 @@ function valuesOf(record: AnyRecord | undefined, field: string): unknown[] {
 function isAlike(copied: unknown, value: unknown): boolean {
   const replacer = (_: string, item: unknown): unknown =>
     typeof item === "bigint" ? `${item}` : item;
-  const textOf = (each: unknown): string => JSON.stringify({ each }, replacer);
-  return isSame(copied, value) || textOf(copied) === textOf(value);
+  const toJson = (each: unknown): string => JSON.stringify({ each }, replacer);
+  return isSame(copied, value) || toJson(copied) === toJson(value);
 }
