@@ -162,6 +162,18 @@ it.each(["device", "client"])(
   },
 );
 
+it("another device of the author rescues an edit that has survived an admin's delete", async () => {
+  const { device } = await startTeam();
+  const [ann, phone, laptop] = [await device("ann"), await device("bob"), await device("bob")];
+  const { id } = await laptop.comments.insert({ text: "first", isPinned: true });
+  await laptop.sync().then(phone.sync).then(ann.sync).then(ann.goOffline);
+  await ann.comments.delete(id, { forever: true });
+  await phone.comments.update(id, { text: "second" });
+  await phone.sync().then(phone.goOffline);
+  for (const each of [ann, laptop, laptop, ann]) await each.sync();
+  expect(await ann.comments.get(id)).toMatchObject({ text: "second", isPinned: true });
+});
+
 it("an admin also deletes the edits that she has not seen, and records without an author", async () => {
   const { device, backend } = await startTeam();
   const [ann, bob] = [await device("ann"), await device("bob")];

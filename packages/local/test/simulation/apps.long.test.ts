@@ -39,6 +39,7 @@ it.each([
   [300_817, "the last request of a rescue arrives after a delete for good"],
   [404_983, "the rescue of a record that a restore has lost is refused"],
   [406_831, "a user inserts, edits and deletes a record offline, and the delete is rejected"],
+  [505_453, "an admin's delete leaves an edit that its device has forgotten in a reset"],
 ])("seed %i, in which %s", async (seed) => {
   await expect(simulateApps(seed)).resolves.toBeDefined();
 });

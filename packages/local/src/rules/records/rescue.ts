@@ -8,7 +8,7 @@
  * @see SPEC.md C-6
  */
 import { dotsEqual } from "@vclock/clock";
-import { planRescue, type RecordWrite } from "@vclock/protocol/internal";
+import { authorOfId, planRescue, type RecordWrite } from "@vclock/protocol/internal";
 import { edit } from "../../device/outbox/edit.js";
 import { endNeedlessRescue, isCopy } from "./write-back.js";
 import { isOfOwner } from "../../device/owner.js";
@@ -53,7 +53,15 @@ function isRescuer(
   const hasLateCopy = fields.some((key) => before.get(key)?.changes.some(isCopy));
   const isClearing =
     headNow.versions.length === 0 && !hasLateCopy && isBeingCleared(survivors, headBefore);
-  const hasOwnVersion = (row: Row): boolean => row.versions.some((each) => isOwn(delta, row, each));
+  // After an admin's delete for good, only the author may rescue a record. So any of the author's
+  // devices does, in case the one that made the edit is gone, or has forgotten it in a reset.
+  const { owner } = delta.meta;
+  const isAuthor =
+    headNow.versions.length === 0 &&
+    owner.user !== undefined &&
+    authorOfId(head.slice(0, -1)) === owner.user;
+  const hasOwnVersion = (row: Row): boolean =>
+    row.versions.some((each) => isOwn(delta, row, each) || (isAuthor && isOfOwner(owner, each)));
   const isEditor = survivors.some(hasPendingEdit) || (!isClearing && survivors.some(hasOwnVersion));
   const hasSpares = headNow.lost.some(({ isSpare }) => isSpare);
   if (isEditor || hasSpares) return true;
