@@ -44,14 +44,15 @@ export async function deleteCard(
   // The release keeps only the shown values. A form may show values that the copy no longer has.
   const keepsAll = !forever && !user.isReleased && isSame(seen, current);
   // What is left of an incomplete record does not go into the trash.
-  const isIntact = keepsAll && !isIncomplete(current?.["$invalid"]);
+  const wasIncomplete = isIncomplete(current?.["$invalid"]);
   account.deletes.push({
     user,
     atMs: world.nowMs,
     seen,
     knownTo: new Set([user]),
     isSynced: user.isBackend,
-    isIntact,
+    isIntact: keepsAll && !wasIncomplete,
+    wasIncomplete,
   });
   account.hasReleasedWrite ||= user.isReleased;
 }

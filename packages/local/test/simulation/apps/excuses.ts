@@ -17,6 +17,10 @@ export const EXCUSES = {
     "The copy is waiting for room in the user's quota",
   ],
   "a restore takes an undo back": ["apps/restores.md", "the servers lose all later changes"],
+  "a restore brings back a fragment that was deleted": [
+    "apps/restores.md",
+    "So data that was deleted after the backup is back.",
+  ],
   "a refused rescue leaves a record incomplete": [
     DELETES,
     "Until then, the record can be incomplete",

@@ -28,6 +28,8 @@ export interface Delete {
   isIntact: boolean;
   /** Whether an admin has made it in another author's record. */
   readonly isForeign?: boolean;
+  /** Whether the record was a fragment by then. */
+  readonly wasIncomplete?: boolean;
   undoneBy?: Actor;
   /** Whether the servers' backup may have it. */
   mayBeBackedUp?: boolean;

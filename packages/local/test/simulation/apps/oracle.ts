@@ -164,6 +164,8 @@ function isExcusedFragment({ stage, account, ignored }: Case): boolean {
   // The app was told of the refusal, and has ignored that.
   if (ignored.has(headKey(CARDS, account.id)))
     return excuse(stage, "a refused rescue leaves a record incomplete");
+  if (stage.ledger.isRestored && account.deletes.some(({ wasIncomplete }) => wasIncomplete))
+    return excuse(stage, "a restore brings back a fragment that was deleted");
   if (account.hasReleasedWrite && stage.ledger.isRestored)
     return excuse(stage, "the release rescues nothing");
   return isLeftToRelease(stage, account);
