@@ -1,7 +1,8 @@
 /** Which values return when an edit meets a delete, and who writes them. @see SPEC.md C-5, C-6 */
 import { updateStamped } from "@vclock/sdk/internal";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
-import { cardsOf, MERGE, RIGHTS, startBoard } from "../support/cards.js";
+import { collection } from "../../src/records.js";
+import { Card, cardsOf, MERGE, RIGHTS, startBoard } from "../support/cards.js";
 import { conflictsOf, racing } from "../support/records.js";
 import { clientOf } from "../support/servers.js";
 import { all } from "../support/world.js";
@@ -199,4 +200,24 @@ test("an undo that waits at the quota leaves the record in the trash", async () 
   };
   await expect.poll(isDone).toBe(true);
   expect(await all((await backend()).list({ deleted: true }))).toMatchObject([{ id: "1" }]);
+});
+
+test("an edit outlives a delete for good that arrives while its schema runs", async () => {
+  const { ann, bob, sync } = await startBoard();
+  let isDeleted = false;
+  const schema = Card.refine(async ({ title }) => {
+    if (title !== "rye" || isDeleted) return true;
+    isDeleted = true;
+    await ann.cards.delete("1", { forever: true });
+    await expect.poll(() => bob.local.get(HEAD)).toBeUndefined();
+    return true;
+  });
+  await collection(bob.local, "a/cards/", { schema }).update("1", { title: "rye" });
+  await sync();
+  expect(await ann.card()).toEqual({
+    id: "1",
+    title: "rye",
+    labels: ["food"],
+    details: { priority: 1 },
+  });
 });

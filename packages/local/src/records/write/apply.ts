@@ -88,16 +88,27 @@ async function run(changes: readonly Change[], store: Store): Promise<void> {
       prepared.map(({ plan }) => plan),
     );
     for (const { plan } of prepared) plan.done?.();
-    // A device notices a concurrent delete or edit when it pulls. A client has to look.
-    if (first.table.local !== undefined) return;
-    const rescues = changes.flatMap(({ table }, at) => {
+    const rescues = changes.flatMap((change, at) => {
       const { now, plan } = prepared[at] as (typeof prepared)[number];
-      const mayMeetOthers = plan.writes.length > 0 && now.state !== "absent";
-      return mayMeetOthers ? rescueAfterWrite(transaction, table, now, plan.writes) : [];
+      return mayNeedRescue(change, now, plan)
+        ? rescueAfterWrite(transaction, change.table, now, plan.writes)
+        : [];
     });
     await Promise.all(rescues);
   };
   return first.table.store.transact(body, heads);
+}
+
+/**
+ * A client has to look for a concurrent delete or edit, whereas a device notices it when it pulls.
+ * But if a pull has brought Bob's delete for good between Ann's read and her write, only her read
+ * still has the values.
+ */
+function mayNeedRescue({ table, onlyRemoves }: Change, earlier: Stored, plan: Plan): boolean {
+  if (plan.writes.length === 0 || earlier.state === "absent") return false;
+  if (table.foundation === undefined) return true;
+  const isEdit = !onlyRemoves && !areDeletes([plan]);
+  return isEdit && table.foundation.peek(earlier.key).length === 0;
 }
 
 async function storeTogether(transaction: Transaction, plans: readonly Plan[]): Promise<void> {

@@ -33,7 +33,8 @@ const sightings = new WeakMap<object, Map<string, number | "tried">>();
 
 /**
  * A client has no pull that would show it a concurrent delete or edit, so it reads the record
- * again. It rescues at once even after a delete, because it may never read that record again.
+ * again. It rescues at once even after a delete, because it may never read that record again. A
+ * device does the same if the record has vanished while it planned an edit.
  *
  * The user's change is stored by now, so a failure here does not fail their call.
  */
