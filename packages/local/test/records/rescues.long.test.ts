@@ -204,12 +204,14 @@ test("an undo that waits at the quota leaves the record in the trash", async () 
 
 test("an edit outlives a delete for good that arrives while its schema runs", async () => {
   const { ann, bob, sync } = await startBoard();
-  let isDeleted = false;
-  const schema = Card.refine(async ({ title }) => {
-    if (title !== "rye" || isDeleted) return true;
-    isDeleted = true;
+  const deleteForGood = async (): Promise<void> => {
     await ann.cards.delete("1", { forever: true });
+    await ann.sync();
     await expect.poll(() => bob.local.get(HEAD)).toBeUndefined();
+  };
+  let deleted: Promise<void> | undefined;
+  const schema = Card.refine(async ({ title }) => {
+    if (title === "rye") await (deleted ??= deleteForGood());
     return true;
   });
   await collection(bob.local, "a/cards/", { schema }).update("1", { title: "rye" });

@@ -53,13 +53,16 @@ export async function checkUnchanged(stage: Stage, before: readonly Card[]): Pro
   const after = await stage.users[0].list();
   for (const card of before) {
     const now = after.find(({ id }) => id === card.id);
+    const account = stage.ledger.of(card.id);
     const isKept = marksIn(card).every((mark) => marksIn(now).includes(mark));
     if (isKept && shownIn(now).sort().join() === shownIn(card).sort().join()) continue;
     // If the editor's rescue was refused, a reader rescues the record later.
     if (isKept && card.$conflicts?.$deleted) excuse(stage, "a late rescue returns replaced values");
     else if (isKept && isIncomplete(card["$invalid"]))
       excuse(stage, "a refused rescue leaves a record incomplete");
-    else if (!isLeftToRelease(stage, stage.ledger.of(card.id)))
+    else if (now === undefined && card.$conflicts?.$deleted && isOfBackendAndAdmin(account))
+      excuse(stage, "an admin's delete takes a backend's edit with it");
+    else if (!isLeftToRelease(stage, account))
       fail("time", `${summaryOf(card)} has become ${summaryOf(now)}`);
   }
 }
@@ -120,6 +123,11 @@ function hasDeleted(
 function isDeletedByAdmin({ stage, account }: Case, { user }: Save): boolean {
   if (!user.isBackend || !account.deletes.some(({ isForeign }) => isForeign)) return false;
   return excuse(stage, "an admin's delete takes a backend's edit with it");
+}
+
+function isOfBackendAndAdmin({ saves, deletes }: Account): boolean {
+  const hasBackendSave = [...saves.values()].some(({ user }) => user.isBackend);
+  return hasBackendSave && deletes.some(({ isForeign }) => isForeign);
 }
 
 function isFaultOfRelease({ stage, account }: Case, { mark, user }: Save): boolean {
