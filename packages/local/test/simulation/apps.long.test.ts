@@ -41,6 +41,7 @@ it.each([
   [406_831, "a user inserts, edits and deletes a record offline, and the delete is rejected"],
   [505_453, "an admin's delete leaves an edit that its device has forgotten in a reset"],
   [613_839, "another tab installs a delete for good while an edit is planned"],
+  [717_668, "a delete that has expired offline meets the edit of a backend"],
 ])("seed %i, in which %s", async (seed) => {
   await expect(simulateApps(seed)).resolves.toBeDefined();
 });

@@ -98,7 +98,11 @@ function hasPendingEdit({ changes }: Row): boolean {
 }
 
 function hasOwnDelete(delta: StateChanges, head: Row): boolean {
-  const isDelete = head.changes.some(({ value, isCleanup }) => value === undefined && !isCleanup);
+  // After a month offline, a delete expires as it arrives, and no cut ever has its version.
+  const isDelete = head.changes.some(
+    ({ value, expiresAtMs, isCleanup }) =>
+      expiresAtMs !== undefined || (value === undefined && !isCleanup),
+  );
   return isDelete || head.versions.some((each) => each.expiresAtMs && isOwn(delta, head, each));
 }
 

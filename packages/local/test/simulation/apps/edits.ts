@@ -44,7 +44,7 @@ export async function upsert(stage: Stage, user: Actor): Promise<void> {
   account.spoilDeletes();
   account.isRevived = true;
   if (before === undefined || isIncomplete(before["$invalid"])) account.dropOptional();
-  await saved(stage, user, id, fields, marksIn([before, before && read()]));
+  await saved(stage, user, id, fields, marksIn([before, read()]));
 }
 
 export async function openEditor(stage: Stage, user: Actor): Promise<void> {
