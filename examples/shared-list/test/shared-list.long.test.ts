@@ -146,10 +146,14 @@ function story(start: () => Promise<Devices>, { hasPlainHost = false } = {}): vo
     await button(ann, "Delete").click();
     await expectTitles(ann, []);
     await bob.getByRole("switch").uncheck();
+    // Bob's rescue would survive a delete that it meets on its way (C-6). His next edit follows it.
+    await choicesOf(bob, "Deleted and edited").filter({ hasText: "Delete it" }).waitFor();
+    await edit(bob, "Rice milk", { title: "Rice drink" });
+    await expectTitles(ann, ["Rice drink"]);
     await choicesOf(ann, "Deleted and edited").filter({ hasText: "Delete it" }).click();
     await expectTitles(bob, []);
     await button(ann, "Undo").click();
-    await expectTitles(bob, ["Rice milk"]);
+    await expectTitles(bob, ["Rice drink"]);
   });
 
   it("merges votes and labels, and shows another user's edit in an open form", async () => {
