@@ -5,6 +5,7 @@ import { transact } from "../../src/records.js";
 import {
   cardsOf,
   LAYOUTS,
+  MERGE,
   openOldApp,
   RIGHTS,
   startBoard,
@@ -304,6 +305,31 @@ test("a stale form writes a purged record again with a value of it that was reje
   await ann.sync().then(eve.sync).then(eve.goOffline);
   await eve.cards.update(card, { assignee: "eve" });
   expect(await eve.card()).toEqual({ ...RYE, assignee: "eve" });
+});
+
+describe.each([...LAYOUTS, { merge: MERGE }])("with %o, after a rejected undo", (options) => {
+  test.each([
+    { title: "rye" },
+    { assignee: undefined },
+    { labels: ["urgent"] },
+    { details: { priority: 3 } },
+    { details: undefined },
+  ])("a form that it has filled saves %o without a conflict", async (save) => {
+    const { ann, device } = await startBoard(options);
+    const saved = { assignee: "cy", labels: ["food", "urgent"], details: { priority: 2 } };
+    await ann.cards.update("1", saved);
+    await ann.cards.delete("1").then(ann.sync);
+    const eve = await device("eve");
+    await eve.sync().then(eve.goOffline);
+    await eve.cards.restore("1");
+    const form = await eve.card();
+    await eve.sync().then(eve.goOffline);
+    expect(await eve.card()).toBeUndefined();
+    await eve.cards.update(form, save);
+    const { $conflicts, ...card } = await eve.card();
+    expect(card).toEqual({ ...CARD, ...saved, ...save });
+    expect(conflictsOf({ $conflicts })).toEqual({ $deleted: [true] });
+  });
 });
 
 test("a resend that the servers refuse stays in lost()", async () => {

@@ -41,7 +41,9 @@ it.each([
   [406_831, "a user inserts, edits and deletes a record offline, and the delete is rejected"],
   [505_453, "an admin's delete leaves an edit that its device has forgotten in a reset"],
   [613_839, "another tab installs a delete for good while an edit is planned"],
+  [709_028, "a draft clears a field that a rejected undo has shown"],
   [717_668, "a delete that has expired offline meets the edit of a backend"],
+  [720_422, "a form clears a field in conflict that a rejected undo has shown"],
 ])("seed %i, in which %s", async (seed) => {
   await expect(simulateApps(seed)).resolves.toBeDefined();
 });

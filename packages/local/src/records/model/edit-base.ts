@@ -152,11 +152,14 @@ export class EditBase {
     return this.#series;
   }
 
-  /** What the user has seen, with their own saves. */
+  /**
+   * What the user has seen, with their own saves. The values of a failed save are left out. Those
+   * of a failed undo stay, because the delete still has them, and an edit would write them back.
+   */
   get named(): VersionsByField {
     const saves = [...this.#saved().values()].filter(({ attempt }) => !attempt.isDoubtful);
     const opened = Array.from(this.opened.named, ([name, versions]) => {
-      const left = versions.filter((each) => this.#undone(name, each) === undefined);
+      const left = versions.filter((each) => "isWrittenBack" in each || !this.#undone(name, each));
       return [name, left] as const;
     });
     return new Map([...opened, ...saves.flatMap(({ named }) => Array.from(named))]);
