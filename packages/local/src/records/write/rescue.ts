@@ -13,7 +13,7 @@ import {
   valuesOfRecord,
 } from "@vclock/protocol/internal";
 import { onAbort } from "@vclock/sdk/internal";
-import { failureOf, type Transaction } from "../../foundation/index.js";
+import { failureOf, type Foundation, type Transaction } from "../../foundation/index.js";
 import { isForeign } from "../model/authors.js";
 import { readRecord, type Stored } from "../model/stored.js";
 import { type Table, warn } from "../model/table.js";
@@ -28,8 +28,15 @@ const GRACE_MS = 60_000;
 /** For so many deletes, a copy or a client remembers that it has seen them. */
 const SIGHTINGS_MAX = 1_000;
 
-/** When each copy or client first read a record that needs a rescue, or that it has tried one. */
-const sightings = new WeakMap<object, Map<string, number | "tried">>();
+/** The first read of a record that needs a rescue. */
+interface Sighting {
+  readonly atMs: number;
+  /** Whether the rescue was tried, or a timer will try it. */
+  isHandled: boolean;
+}
+
+/** For each copy or client. */
+const sightings = new WeakMap<object, Map<string, Sighting>>();
 
 /**
  * A client has no pull that would show it a concurrent delete or edit, so it reads the record
@@ -69,32 +76,46 @@ function planAfterWrite(table: Table, now: Stored, earlier: Stored, written: Req
 
 /** Does not wait, and ignores a refusal: a reader need not be allowed to write. */
 export function rescueAfterRead(table: Table, stored: Stored): void {
-  const { store: source, foundation } = table;
   if (stored.state !== "edited" || isForeign(table, stored.id)) return;
-  const seen = sightings.get(source) ?? new Map<string, number | "tried">();
+  const sighting = sightingOf(table, stored);
+  const waitMs = Math.max(
+    0,
+    Math.min(sighting.atMs + GRACE_MS - Date.now(), untilHalfTime(stored)),
+  );
+  const { foundation } = table;
+  // A client has no timers, so it waits for a later read.
+  if (sighting.isHandled || (foundation === undefined && waitMs > 0)) return;
+  sighting.isHandled = true;
+  if (foundation === undefined) rescueOnClient(table, stored);
+  else rescueOnDevice(foundation, stored.key, waitMs);
+}
+
+function sightingOf({ store: source, foundation }: Table, { key, deletes }: Stored): Sighting {
+  const seen = sightings.get(source) ?? new Map<string, Sighting>();
   sightings.set(source, seen);
   // A restore can bring a delete back, and take its rescue away.
-  const name = [stored.key, stored.deletes[0]?.writtenAt?.getTime(), foundation?.resets].join(" ");
-  const seenAtMs = seen.get(name) ?? Date.now();
-  if (seenAtMs === "tried") return;
-  const waitMs = Math.max(0, Math.min(seenAtMs + GRACE_MS - Date.now(), untilHalfTime(stored)));
-  // A client has no timers, so it waits for a later read.
-  seen.set(name, foundation === undefined && waitMs > 0 ? seenAtMs : "tried");
+  const name = [key, deletes[0]?.writtenAt?.getTime(), foundation?.resets].join(" ");
+  const sighting = seen.get(name) ?? { atMs: Date.now(), isHandled: false };
+  seen.set(name, sighting);
   if (seen.size > SIGHTINGS_MAX) seen.delete(seen.keys().next().value as string);
-  if (foundation !== undefined) {
-    const cancel = foundation.after(waitMs, () => {
-      forget();
-      void foundation.rescue(stored.key).catch(failureOf);
-    });
-    const forget = onAbort(foundation.closed, cancel);
-  } else if (waitMs === 0) {
-    const rescue = async (transaction: Transaction): Promise<void> => {
-      const now = await readRecord(transaction, table.prefix, stored.id);
-      const before = { values: valuesOfRecord(stored), replaced: [] };
-      await store(transaction, planRescue(now, before, Date.now()));
-    };
-    void source.transact(rescue, [stored.key]).catch(failureOf);
-  }
+  return sighting;
+}
+
+function rescueOnDevice(foundation: Foundation, head: string, waitMs: number): void {
+  const cancel = foundation.after(waitMs, () => {
+    forget();
+    void foundation.rescue(head).catch(failureOf);
+  });
+  const forget = onAbort(foundation.closed, cancel);
+}
+
+function rescueOnClient(table: Table, stored: Stored): void {
+  const rescue = async (transaction: Transaction): Promise<void> => {
+    const now = await readRecord(transaction, table.prefix, stored.id);
+    const before = { values: valuesOfRecord(stored), replaced: [] };
+    await store(transaction, planRescue(now, before, Date.now()));
+  };
+  void table.store.transact(rescue, [stored.key]).catch(failureOf);
 }
 
 /**

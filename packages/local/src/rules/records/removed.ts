@@ -76,8 +76,12 @@ export function recordNow(
   );
 }
 
+export function rowBefore(delta: StateChanges, { before }: PulledRecord, key: string): Row {
+  return before.get(key) ?? delta.row(key);
+}
+
 export function recordBefore(delta: StateChanges, pulled: PulledRecord): Before {
-  const rowOf = (key: string): Row => pulled.before.get(key) ?? delta.row(key);
+  const rowOf = (key: string): Row => rowBefore(delta, pulled, key);
   const earlier = assemble(pulled, (key) => {
     const { versions, lost } = rowOf(key);
     return versions.length > 0
@@ -95,7 +99,7 @@ export function recordBefore(delta: StateChanges, pulled: PulledRecord): Before 
   };
 }
 
-function isDeleteOfHead({ value, expiresAtMs, isCleanup, context }: Change): boolean {
+export function isDeleteOfHead({ value, expiresAtMs, isCleanup, context }: Change): boolean {
   return expiresAtMs !== undefined || (value === undefined && !isCleanup && !context.isEmpty);
 }
 

@@ -10,12 +10,19 @@
 import { dotsEqual } from "@vclock/clock";
 import { authorOfId, planRescue, type RecordWrite } from "@vclock/protocol/internal";
 import { edit } from "../../device/outbox/edit.js";
-import { endNeedlessRescue, isCopy } from "./write-back.js";
+import { endNeedlessRescue } from "./write-back.js";
 import { isOfOwner } from "../../device/owner.js";
 import { hasHead, keyFinder } from "./collections.js";
 import type { StateChanges, Edit, Row, StoredVersion } from "../../device/state.js";
 import { encodeValue, versionsOf } from "../../device/view.js";
-import { type PulledRecord, recordBefore, recordNow, type RowsOfRecords } from "./removed.js";
+import {
+  isDeleteOfHead,
+  type PulledRecord,
+  recordBefore,
+  recordNow,
+  rowBefore,
+  type RowsOfRecords,
+} from "./removed.js";
 import { keepSpares } from "./spares.js";
 
 /** @param replaced the rows that the pull has changed, as they were before it */
@@ -33,41 +40,49 @@ export function rescueAfterPull(delta: StateChanges, replaced: RowsOfRecords, no
 
 /** For a reader who has waited in vain for the editor. */
 export function rescueAsBystander(delta: StateChanges, head: string, nowMs: number): void {
-  const keys = keyFinder(delta)(head);
-  if (lacksHead(delta.row(head)) && keys.some((key) => key !== head && isShown(delta, key, nowMs)))
-    rescue(delta, { head, keys, before: new Map() }, "bystander", nowMs);
+  const record = { head, keys: keyFinder(delta)(head), before: new Map<string, Row>() };
+  if (lacksHead(delta.row(head)) && survivingKeys(delta, record, nowMs).length > 0)
+    rescue(delta, record, "bystander", nowMs);
 }
 
-/** Whether an edit has survived, and this device has made a change that meets it. */
-function isRescuer(
+/** Whether an edit has survived, and it is this device's turn to rescue the record. */
+function isRescuer(delta: StateChanges, record: PulledRecord, nowMs: number): boolean {
+  const survivors = survivingKeys(delta, record, nowMs);
+  if (survivors.length === 0) return false;
+  const hasSpares = delta.row(record.head).lost.some(({ isSpare }) => isSpare);
+  if (hasSpares || isEditor(delta, record, survivors)) return true;
+  // While a delete keeps the values, its device leaves the rescue to the editor.
+  return isDeleter(delta, record) && recordNow(delta, record, nowMs).state !== "edited";
+}
+
+function isEditor(
   delta: StateChanges,
-  { head, keys, before }: PulledRecord,
-  nowMs: number,
+  record: PulledRecord,
+  survivors: readonly string[],
 ): boolean {
-  const fields = keys.filter((key) => key !== head && isShown(delta, key, nowMs));
-  if (fields.length === 0) return false;
-  const survivors = fields.map((key) => delta.row(key));
-  const headNow = delta.row(head);
-  const headBefore = before.get(head) ?? headNow;
-  // A copy has an old time, which can be that of the head, although it was sent after the delete.
-  const hasLateCopy = fields.some((key) => before.get(key)?.changes.some(isCopy));
-  const isClearing =
-    headNow.versions.length === 0 && !hasLateCopy && isBeingCleared(survivors, headBefore);
+  const rows = survivors.map((key) => delta.row(key));
+  if (rows.some(hasPendingEdit)) return true;
+  const isGoneForGood = delta.row(record.head).versions.length === 0;
+  if (isGoneForGood && isBeingCleared(delta, record, survivors)) return false;
   // After an admin's delete for good, only the author may rescue a record. So any of the author's
   // devices does, in case the one that made the edit is gone, or has forgotten it in a reset.
   const { owner } = delta.meta;
-  const isAuthor =
-    headNow.versions.length === 0 &&
-    owner.user !== undefined &&
-    authorOfId(head.slice(0, -1)) === owner.user;
-  const hasOwnVersion = (row: Row): boolean =>
-    row.versions.some((each) => isOwn(delta, row, each) || (isAuthor && isOfOwner(owner, each)));
-  const isEditor = survivors.some(hasPendingEdit) || (!isClearing && survivors.some(hasOwnVersion));
-  const hasSpares = headNow.lost.some(({ isSpare }) => isSpare);
-  if (isEditor || hasSpares) return true;
-  // While a delete keeps the values, its device leaves the rescue to the editor.
-  const isDeleter = [headBefore, headNow].some((row) => hasOwnDelete(delta, row));
-  return isDeleter && recordNow(delta, { head, keys }, nowMs).state !== "edited";
+  const author = isGoneForGood ? authorOfId(record.head.slice(0, -1)) : undefined;
+  const isOfAuthor = (version: StoredVersion): boolean =>
+    author !== undefined && author === owner.user && isOfOwner(owner, version);
+  return rows.some((row) =>
+    row.versions.some((each) => isOwn(delta, row, each) || isOfAuthor(each)),
+  );
+}
+
+function isDeleter(delta: StateChanges, record: PulledRecord): boolean {
+  // After a month offline, a delete expires as it arrives, so only its change tells of it.
+  const hasOwnDelete = (row: Row): boolean =>
+    row.changes.some(isDeleteOfHead) ||
+    row.versions.some((each) => each.expiresAtMs !== undefined && isOwn(delta, row, each));
+  return (
+    hasOwnDelete(rowBefore(delta, record, record.head)) || hasOwnDelete(delta.row(record.head))
+  );
 }
 
 /** A head with a pending change is looked at when that change has come back in a pull. */
@@ -78,32 +93,35 @@ function lacksHead({ versions, changes }: Row): boolean {
   return !isChanging && !hasHead(versions);
 }
 
-function isShown(delta: StateChanges, key: string, nowMs: number): boolean {
-  return versionsOf(delta.meta, delta.row(key), nowMs).length > 0;
+/** The keys of the fields that still show a value. */
+function survivingKeys(delta: StateChanges, { head, keys }: PulledRecord, nowMs: number): string[] {
+  return keys.filter(
+    (key) => key !== head && versionsOf(delta.meta, delta.row(key), nowMs).length > 0,
+  );
 }
 
 /**
- * A delete removes the fields that were written together with the head. If one of them is left,
- * someone is deleting the keys one by one.
+ * Whether a program is deleting the keys one by one. A delete of the record would have removed the
+ * fields that the device had before this pull, and that were written together with the head.
  */
-function isBeingCleared(survivors: readonly Row[], head: Row): boolean {
-  const heads = head.versions.filter(({ expiresAtMs }) => expiresAtMs === undefined);
-  const isOriginal = ({ writtenAtMs }: StoredVersion): boolean =>
-    writtenAtMs !== undefined && heads.some((each) => each.writtenAtMs === writtenAtMs);
-  return survivors.some(({ versions }) => versions.some(isOriginal));
+function isBeingCleared(
+  delta: StateChanges,
+  record: PulledRecord,
+  survivors: readonly string[],
+): boolean {
+  const heads = rowBefore(delta, record, record.head).versions.filter((each) => !each.expiresAtMs);
+  const hasTimeOfHead = ({ writtenAtMs }: StoredVersion): boolean =>
+    writtenAtMs !== undefined && heads.some((head) => head.writtenAtMs === writtenAtMs);
+  return survivors.some((key) => {
+    const originals = rowBefore(delta, record, key).versions.filter(hasTimeOfHead);
+    return delta
+      .row(key)
+      .versions.some(({ dot }) => originals.some((each) => dotsEqual(each.dot, dot)));
+  });
 }
 
 function hasPendingEdit({ changes }: Row): boolean {
   return changes.some(({ value, isCopied }) => value !== undefined && !isCopied);
-}
-
-function hasOwnDelete(delta: StateChanges, head: Row): boolean {
-  // After a month offline, a delete expires as it arrives, and no cut ever has its version.
-  const isDelete = head.changes.some(
-    ({ value, expiresAtMs, isCleanup }) =>
-      expiresAtMs !== undefined || (value === undefined && !isCleanup),
-  );
-  return isDelete || head.versions.some((each) => each.expiresAtMs && isOwn(delta, head, each));
 }
 
 /** Whether this device wrote it. Other devices of the same user would only add equal values. */
