@@ -84,7 +84,7 @@ it.each([
   expect(pathsOf(delta.list("rejected"))).toEqual(rejected);
 });
 
-it("after a restore, the lock is sent again, and the emptying is not", () => {
+it("after a restore, a lock that is still in the outbox is sent again, and the emptying is not", () => {
   const delta = outboxOf(DELETION);
   accept(delta);
   accept(delta);
