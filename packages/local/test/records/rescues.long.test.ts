@@ -1,4 +1,6 @@
 /** Which values return when an edit meets a delete, and who writes them. @see SPEC.md C-5, C-6 */
+import { CausalContext, VersionVector } from "@vclock/clock";
+import { remove } from "@vclock/sdk";
 import { updateStamped } from "@vclock/sdk/internal";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { collection } from "../../src/records.js";
@@ -222,4 +224,35 @@ test("an edit outlives a delete for good that arrives while its schema runs", as
     labels: ["food"],
     details: { priority: 1 },
   });
+});
+
+test("a backend rescues again if a delete for good comes between its requests", async () => {
+  const { cluster, ann, bob, backend, conflict } = await startBoard();
+  await conflict();
+  await Promise.all([ann.local.close(), bob.local.close()]);
+  const other = await backend();
+  const deleteForGood = () => other.delete("1", { forever: true });
+  const client = racing(await clientOf(cluster.ports, "bob"), deleteForGood);
+  const writeBack = Reflect.get(client, "updateAged").bind(client);
+  vi.spyOn(client, "updateAged").mockImplementationOnce((...args) =>
+    writeBack(...args).finally(deleteForGood),
+  );
+  await cardsOf(client).update("1", { title: "rye" });
+  expect(await all(other.invalid())).toEqual([]);
+  expect(await other.get("1")).toMatchObject({ title: "rye", labels: ["food"] });
+});
+
+// The second request of a rescue can leave such a version: it has the time of the head.
+test("a device rescues its value if a delete for good has removed only the sibling", async () => {
+  const { cluster, ann, sync } = await startBoard();
+  const cy = await clientOf(cluster.ports, "cy");
+  await cy.update(`${HEAD}/title`, "toast", { context: "none" });
+  await sync();
+  const removals = (await all(cy.entries(HEAD))).map(({ key, versions }) => {
+    const dots = versions.filter(({ value }) => value !== "bread").map(({ dot }) => dot);
+    return [key, remove, { context: CausalContext.of(VersionVector.empty, dots) }] as const;
+  });
+  await cy.updateMany(removals, { atomic: true });
+  await sync();
+  expect(await ann.card()).toMatchObject({ title: "bread", labels: ["food"] });
 });

@@ -5,6 +5,7 @@
  * @see SPEC.md C-6
  */
 import {
+  type Before,
   dated,
   planFragmentDelete,
   planRescue,
@@ -27,6 +28,8 @@ import { toSequence } from "./requests.js";
 const GRACE_MS = 60_000;
 /** For so many deletes, a copy or a client remembers that it has seen them. */
 const SIGHTINGS_MAX = 1_000;
+/** Each further attempt needs another delete that comes in the middle of a rescue. */
+const ATTEMPTS_MAX = 4;
 
 /** The first read of a record that needs a rescue. */
 interface Sighting {
@@ -52,26 +55,24 @@ export async function rescueAfterWrite(
   written: Requests,
 ): Promise<void> {
   try {
-    const now = await readRecord(transaction, table.prefix, earlier.id);
-    await store(transaction, planAfterWrite(table, now, earlier, written));
+    await rescue(transaction, table, earlier.id, beforeWrite(earlier, written));
   } catch (error) {
     const { message } = failureOf(error);
     warn(table, `a change was stored, but not checked for a concurrent delete or edit: ${message}`);
   }
 }
 
-function planAfterWrite(table: Table, now: Stored, earlier: Stored, written: Requests): Requests {
-  if (isForeign(table, now.id)) return planFragmentDelete(now);
+function beforeWrite(earlier: Stored, written: Requests): Before {
   const writes = written.flat();
   const isDelete = writes.some(
-    ({ key, value, ttlMs }) => key === now.key && (value === undefined || ttlMs !== undefined),
+    ({ key, value, ttlMs }) => key === earlier.key && (value === undefined || ttlMs !== undefined),
   );
   const isReplaced = (key: string, { dot }: RecordVersion): boolean =>
     !isDelete && writes.some((each) => each.key === key && each.context.covers(dot));
   const replaced = [...earlier.reads.values()].flatMap(({ key, versions }) =>
     versions.filter((each) => isReplaced(key, each)).map((each) => dated(key, each)),
   );
-  return planRescue(now, { values: valuesOfRecord(earlier), replaced }, Date.now());
+  return { values: valuesOfRecord(earlier), replaced };
 }
 
 /** Does not wait, and ignores a refusal: a reader need not be allowed to write. */
@@ -110,12 +111,10 @@ function rescueOnDevice(foundation: Foundation, head: string, waitMs: number): v
 }
 
 function rescueOnClient(table: Table, stored: Stored): void {
-  const rescue = async (transaction: Transaction): Promise<void> => {
-    const now = await readRecord(transaction, table.prefix, stored.id);
-    const before = { values: valuesOfRecord(stored), replaced: [] };
-    await store(transaction, planRescue(now, before, Date.now()));
-  };
-  void table.store.transact(rescue, [stored.key]).catch(failureOf);
+  const before = { values: valuesOfRecord(stored), replaced: [] };
+  void table.store
+    .transact((transaction) => rescue(transaction, table, stored.id, before), [stored.key])
+    .catch(failureOf);
 }
 
 /**
@@ -130,6 +129,27 @@ function untilHalfTime({ key, reads }: Stored): number {
   return Math.min(...times);
 }
 
-async function store(transaction: Transaction, requests: Requests): Promise<void> {
-  if (requests.length > 0) await transaction.writeAll([toSequence(requests)]);
+/**
+ * Reads a record, and writes it back if it needs that. The values of a conflict take several
+ * requests, and a delete for good between them would leave the later ones as a fragment. So after
+ * such a rescue, this looks again.
+ */
+async function rescue(
+  transaction: Transaction,
+  table: Table,
+  id: string,
+  before: Before,
+): Promise<void> {
+  let { values } = before;
+  for (let attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
+    const now = await readRecord(transaction, table.prefix, id);
+    const requests = isForeign(table, id)
+      ? planFragmentDelete(now)
+      : planRescue(now, { ...before, values }, Date.now());
+    if (requests.length > 0) await transaction.writeAll([toSequence(requests)]);
+    if (requests.length <= 1) return;
+    values = requests
+      .flat()
+      .map(({ key, value, writtenAtMs = 0 }) => ({ key, value, atMs: writtenAtMs }));
+  }
 }

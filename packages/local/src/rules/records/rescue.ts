@@ -101,8 +101,8 @@ function survivingKeys(delta: StateChanges, { head, keys }: PulledRecord, nowMs:
 }
 
 /**
- * Whether a program is deleting the keys one by one. A delete of the record would have removed the
- * fields that the device had before this pull, and that were written together with the head.
+ * Whether a program is deleting the keys one by one. A delete of the record removes the fields that
+ * were written together with the head, so it would not have left the key of one untouched.
  */
 function isBeingCleared(
   delta: StateChanges,
@@ -112,12 +112,8 @@ function isBeingCleared(
   const heads = rowBefore(delta, record, record.head).versions.filter((each) => !each.expiresAtMs);
   const hasTimeOfHead = ({ writtenAtMs }: StoredVersion): boolean =>
     writtenAtMs !== undefined && heads.some((head) => head.writtenAtMs === writtenAtMs);
-  return survivors.some((key) => {
-    const originals = rowBefore(delta, record, key).versions.filter(hasTimeOfHead);
-    return delta
-      .row(key)
-      .versions.some(({ dot }) => originals.some((each) => dotsEqual(each.dot, dot)));
-  });
+  const untouched = survivors.filter((key) => !record.before.has(key));
+  return untouched.some((key) => delta.row(key).versions.some(hasTimeOfHead));
 }
 
 function hasPendingEdit({ changes }: Row): boolean {
