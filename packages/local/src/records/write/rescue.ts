@@ -28,7 +28,7 @@ import { toSequence } from "./requests.js";
 const GRACE_MS = 60_000;
 /** For so many deletes, a copy or a client remembers that it has seen them. */
 const SIGHTINGS_MAX = 1_000;
-/** Each further attempt needs another delete that comes in the middle of a rescue. */
+/** If so many rescues in a row are each interrupted by a delete, a fragment can stay. */
 const ATTEMPTS_MAX = 4;
 
 /** The first read of a record that needs a rescue. */

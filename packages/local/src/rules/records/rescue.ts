@@ -102,7 +102,7 @@ function survivingKeys(delta: StateChanges, { head, keys }: PulledRecord, nowMs:
 
 /**
  * Whether a program is deleting the keys one by one. A delete of the record removes the fields that
- * were written together with the head, so it would not have left the key of one untouched.
+ * were written together with the head. So it would have taken a version from each such key.
  */
 function isBeingCleared(
   delta: StateChanges,
@@ -112,8 +112,12 @@ function isBeingCleared(
   const heads = rowBefore(delta, record, record.head).versions.filter((each) => !each.expiresAtMs);
   const hasTimeOfHead = ({ writtenAtMs }: StoredVersion): boolean =>
     writtenAtMs !== undefined && heads.some((head) => head.writtenAtMs === writtenAtMs);
-  const untouched = survivors.filter((key) => !record.before.has(key));
-  return untouched.some((key) => delta.row(key).versions.some(hasTimeOfHead));
+  return survivors.some((key) => {
+    const { versions } = rowBefore(delta, record, key);
+    const isLeft = ({ dot }: StoredVersion): boolean =>
+      delta.row(key).versions.some((each) => dotsEqual(each.dot, dot));
+    return versions.some(hasTimeOfHead) && versions.every(isLeft);
+  });
 }
 
 function hasPendingEdit({ changes }: Row): boolean {
