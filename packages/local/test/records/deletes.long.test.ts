@@ -400,3 +400,19 @@ test("a resend above the quota holds up nothing", async () => {
   ]);
   expect(await poor.local.lost()).toContainEqual(expect.objectContaining({ value: "mine" }));
 });
+
+test("a deleted card keeps its conflict if a form saves again after a rejection", async () => {
+  const { ann, conflict, device } = await startBoard();
+  await conflict();
+  const eve = await device("eve");
+  await eve.sync();
+  const first = await eve.card();
+  const other = first.assignee === "ann" ? "bob" : "ann";
+  await ann.cards.delete("1").then(ann.sync);
+  await eve.sync().then(eve.goOffline);
+  await eve.cards.update(first, { assignee: "cy" });
+  const form = await eve.card();
+  await eve.sync().then(eve.goOffline);
+  await eve.cards.update(form, { assignee: "eve" });
+  expect(conflictsOf(await eve.card()).assignee).toContain(other);
+});

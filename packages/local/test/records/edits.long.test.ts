@@ -222,3 +222,23 @@ test("a close in the middle of any call ends it, and keeps what has resolved", a
     }
   }
 });
+
+test.each([...LAYOUTS, { merge: MERGE }])(
+  "with %o, a value in conflict stays if the one that a form showed is rejected",
+  async (options) => {
+    const { ann, device } = await startBoard(options);
+    const saveOf = (title: string, priority: number) => ({ title, details: { priority } });
+    const eve = await device("eve");
+    await eve.sync();
+    const first = await eve.card();
+    await ann.cards.update("1", saveOf("toast", 2)).then(ann.sync);
+    await eve.sync().then(eve.goOffline);
+    await eve.cards.update(first, saveOf("rye", 3));
+    const form = await eve.card();
+    await eve.sync().then(eve.goOffline);
+    await eve.cards.update(form, saveOf("oat", 4));
+    const { title, details } = conflictsOf(await eve.card());
+    expect(title).toEqual(["oat", "toast"]);
+    expect(new Set(details)).toEqual(new Set([{ priority: 2 }, { priority: 4 }]));
+  },
+);

@@ -153,8 +153,8 @@ export class EditBase {
   }
 
   /**
-   * What the user has seen, with their own saves. The values of a failed save are left out. Those
-   * of a failed undo stay, because the delete still has them, and an edit would write them back.
+   * What the user has seen, with their own saves. The new values of a failed change are left out.
+   * Those that it has only written back, as an undo does, stay: the delete still has them.
    */
   get named(): VersionsByField {
     const saves = [...this.#saved().values()].filter(({ attempt }) => !attempt.isDoubtful);
@@ -181,6 +181,18 @@ export class EditBase {
       named.set(name, rejected);
     }
     return named;
+  }
+
+  /**
+   * Whether another value has moved up in {@link named}, because the shown one has failed. Ann's
+   * form shows her "rye", in conflict with "toast". If "rye" is rejected, the form has still not
+   * shown "toast" in its place, so her next edit must not replace it.
+   */
+  hasMovedUp(name: string): boolean {
+    const [shown, ...others] = this.opened.named.get(name) ?? [];
+    const first = this.named.get(name)?.[0];
+    if (first === undefined || !others.includes(first)) return false;
+    return !isSame(valueOfVersion(first), valueOfVersion(shown));
   }
 
   /** Whether the user has saved a field since the read, and that save has not failed. */

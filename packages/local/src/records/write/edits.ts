@@ -110,13 +110,8 @@ export async function editsOfUpdates(
   const edits: NameEdit[][] = [];
   for (const update of updates) {
     const { field } = update;
-    // If Ann's removal of a label was rejected, her base cannot say whether the label is back. So
-    // the members that a failed save has touched count as seen in their present state.
-    const names = update.base.failed(field).map(({ name }) => name);
-    const members = (view.stored(field).kind === "set" ? names : []).map(
-      (name) => [name, now.get(name) ?? []] as const,
-    );
-    const seenView = viewOf(new Map([...update.base.named, ...members]));
+    const isSet = view.stored(field).kind === "set";
+    const seenView = viewOf(seenVersions(update, now, { isSet, resolves }));
     const edited = patched(content, patch);
     const seen = await seenValues(table, seenView, update, { resolves, edited });
     const values = await withUnknownOf(table, edited, field, seen, own(fields, field));
@@ -137,6 +132,23 @@ export async function editsOfUpdates(
     if (result.type === "invalid" && !(await mayStayInvalid())) valid(result);
   }
   return edits;
+}
+
+/** The versions of an edit's base, corrected for the saves of its field that have failed. */
+function seenVersions(
+  { field, value, base }: FieldUpdate,
+  now: VersionsByField,
+  { isSet, resolves }: { readonly isSet: boolean; readonly resolves: boolean },
+): VersionsByField {
+  const seen = new Map(base.named);
+  const replacesConflict = resolves || value === undefined;
+  for (const { name } of base.failed(field)) {
+    // If Ann's removal of a label was rejected, her base cannot say whether the label is back. So
+    // the members that a failed save has touched count as seen in their present state.
+    if (isSet) seen.set(name, now.get(name) ?? []);
+    else if (!replacesConflict && base.hasMovedUp(name)) seen.set(name, []);
+  }
+  return seen;
 }
 
 /** Many schemas drop the fields that they do not know, which would hide a typing mistake. */
