@@ -5,7 +5,8 @@ import type { Local } from "../../src/index.js";
 import { collection } from "../../src/records.js";
 import { LAYOUTS } from "../support/cards.js";
 import { drain, MOST, reachQuota, startQuota, TOO_MUCH } from "../support/quota.js";
-import { startWorld } from "../support/world.js";
+import { clientOf, SETUPS } from "../support/servers.js";
+import { openLinked, startWorld } from "../support/world.js";
 
 const schema = z.object({
   title: z.string().default("poll"),
@@ -100,4 +101,23 @@ test("shortening a first value at the quota hides no concurrent edit of its part
   await polls.delete(large);
   await drain(device);
   expect(await others.get(id)).toMatchObject({ answers: { ann: "yes", bob: "yes" }, tags: [] });
+});
+
+// Of a site's two workers, one passes the push on, and gets back a refusal without a `detail`.
+test.each(SETUPS)("each server of $name takes an edit at the limit of siblings", async (setup) => {
+  const { ports } = await setup.start();
+  const client = await clientOf(ports);
+  const polls = collection(client, "a/", { schema, merge });
+  await polls.insert({ id: "1" });
+  for (const port of ports) {
+    const { local, sync, goOffline } = await openLinked(port, {});
+    await sync().then(goOffline);
+    await collection(local, "a/", { schema, merge }).update("1", { answers: { [port]: "no" } });
+    await client.update("a/{1}/answers", {});
+    for (let count = 1; count < 64; count++)
+      await client.update("a/{1}/answers", {}, { context: "none" });
+    await sync();
+    expect(await local.rejected()).toEqual([]);
+    expect((await polls.get("1"))?.answers).toHaveProperty(`${port}`);
+  }
 });

@@ -8,7 +8,10 @@ import type { ErrorReply } from "../messages/client-messages.js";
 import type { DetailCode } from "../messages/detail.js";
 import type { Refusal } from "../messages/hello.js";
 
-/** Each is anchored at the start, because a message may quote a key, which can be any text. */
+/**
+ * Each is anchored, because a message may have a key, which can be any text. An update of several
+ * keys puts the key first, so its errors are anchored at the end.
+ */
 type Sentences = Readonly<Partial<Record<DetailCode, RegExp>>>;
 type Reported = Pick<ErrorReply | Refusal, "message" | "detail">;
 
@@ -17,9 +20,9 @@ type Reported = Pick<ErrorReply | Refusal, "message" | "detail">;
  * a refusal before the client's hello.
  */
 const OF_ANY_RELEASE: Sentences = {
-  "in-conflict": /^(?:merged )?the (?:key|siblings) [^"]*: resolve the conflict first$/,
-  "not-a-counter": /^the key has a value that is not a whole number/,
-  "counter-overflow": /^a counter cannot go beyond/,
+  "in-conflict": /(?:^|: )(?:merged )?the (?:key|siblings) [^"]*: resolve the conflict first$/,
+  "not-a-counter": /(?:^|: )the key has a value that is not a whole number[^":]*$/,
+  "counter-overflow": /(?:^|: )a counter cannot go beyond[^":]*$/,
   "part-unavailable": /^part \d+ is unavailable/,
   "log-unconfirmed": /^the log did not confirm|^\S+ did not get the update back from the log /,
   "log-full": /^NATS has no room/,
