@@ -80,6 +80,7 @@ async function deleteForeign(stage: Stage, user: User, id: string): Promise<void
     isSynced: false,
     isIntact: false,
     isForeign: true,
+    wasIncomplete: isIncomplete(card["$invalid"]),
   });
 }
 

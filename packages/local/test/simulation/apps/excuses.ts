@@ -19,7 +19,7 @@ export const EXCUSES = {
   "a restore takes an undo back": ["apps/restores.md", "the servers lose all later changes"],
   "a restore brings back a fragment that was deleted": [
     "apps/restores.md",
-    "So data that was deleted after the backup is back.",
+    "If a user has deleted an incomplete record, it can be back in part",
   ],
   "a refused rescue leaves a record incomplete": [
     DELETES,
