@@ -73,6 +73,7 @@ describe("messages between workers", () => {
 
   it.each([
     ["id-reused", "id-reused"],
+    ["no-receipts", "no-receipts"],
     [NO_AUTHORS, "no-authors"],
     ["in-conflict", undefined],
   ] as const)("keep the detail %s only if no older worker can get it", (detail, kept) => {

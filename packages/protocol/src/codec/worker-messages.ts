@@ -97,7 +97,7 @@ export function encodeWorkerReply(reply: WorkerReply): Uint8Array {
   // Workers exchange no hellos, so the reader may be of any release. But one that sent a writer, a
   // quota or authors knows details, and a site has stamps only if all its workers know them.
   const detail = reply.reply.type === "errorReply" ? reply.reply.detail : undefined;
-  const isKnown = detail === "id-reused" || detail === "quota" || detail === NO_AUTHORS;
+  const isKnown = ["id-reused", "no-receipts", "quota", NO_AUTHORS].includes(detail ?? "");
   const listed = isKnown ? ["details"] : ["stamps"];
   return pack(WORKER_REPLIES.encode({ ...reply, reply: replyFor(reply.reply, listed) }));
 }
