@@ -45,6 +45,7 @@ export const RULES: Rules = {
     dropDefaultsAfterPull(delta);
     const records = new RowsOfRecords(delta.meta);
     for (const [key, row] of replaced) records.add(key, row);
+    records.addDeletes(delta, sent);
     records.addArrived(delta, sent);
     // Spares are the values that a delete has removed from a record that the user is editing. They
     // come first, because a resend and a rescue both use them. A resent record needs no rescue.

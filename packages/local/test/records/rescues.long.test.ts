@@ -256,3 +256,16 @@ test("a device rescues its value if a delete for good has removed only the sibli
   await sync();
   expect(await ann.card()).toMatchObject({ title: "bread", labels: ["food"] });
 });
+
+test("the removals of a delete are no save, even if another delete has taken the head", async () => {
+  const { ann, bob, backend } = await startBoard({ merge: MERGE });
+  const cards = await backend();
+  await ann.goOffline();
+  await ann.cards.delete("1");
+  await bob.cards.update("1", { details: { priority: 2 } });
+  await bob.sync().then(bob.goOffline);
+  await bob.cards.delete("1", { forever: true });
+  await cards.update("1", { title: "rye" });
+  await ann.sync().then(ann.goOffline).then(bob.sync);
+  expect(await cards.get("1")).toMatchObject({ title: "rye", details: { priority: 1 } });
+});

@@ -46,6 +46,7 @@ it.each([
   [720_422, "a form clears a field in conflict that a rejected undo has shown"],
   [801_105, "a delete for good comes between the requests of a backend's rescue"],
   [841_475, "a restore brings back the rest of a fragment that an admin is deleting"],
+  [843_462, "a delete for good arrives after another delete, and its device rescues"],
 ])("seed %i, in which %s", async (seed) => {
   await expect(simulateApps(seed)).resolves.toBeDefined();
 });

@@ -47,6 +47,18 @@ export class RowsOfRecords {
   }
 
   /**
+   * Adds the heads whose delete by this device a pull has brought back. If another user's delete
+   * came first, that pull changes only the rows of the fields.
+   */
+  addDeletes(delta: StateChanges, sent: readonly Change[]): void {
+    for (const change of sent.filter(isDeleteOfHead)) {
+      const rows = this.byHead.get(change.key);
+      if (rows === undefined || rows.has(change.key)) continue;
+      rows.set(change.key, { ...delta.row(change.key), changes: [change] });
+    }
+  }
+
+  /**
    * Adds the values of the device's changes that a pull has brought back. If they were deleted
    * before that pull, no cut has ever had them.
    */
