@@ -33,6 +33,9 @@ export async function deleteCard(
   const isOwn = (save: Save | undefined): boolean => save?.program === user.program;
   const own = marksIn(current).filter((mark) => isOwn(account.saves.get(mark)));
   const seen = marksIn([card, form?.saved, own]);
+  const repeated = marksIn(current).filter((mark) =>
+    account.saves.get(mark)?.repeatedBy.has(user.program),
+  );
   stage.tell(user, forever ? "deletes forever" : "deletes", id, seen, form ? "in the form" : "");
   // It replaces the deletes that its user has. A backend's does so before its call has resolved.
   if (current === undefined || current.$conflicts?.$deleted) account.spoilDeletes();
@@ -49,6 +52,7 @@ export async function deleteCard(
     user,
     atMs: world.nowMs,
     seen,
+    repeated,
     knownTo: new Set([user]),
     isSynced: user.isBackend,
     isIntact: keepsAll && !wasIncomplete,

@@ -176,12 +176,14 @@ async function saved(
   const marks = marksIn(fields);
   const added = marks.filter((mark) => !account.saves.has(mark));
   const replaced = seen.filter((mark) => !marks.includes(mark));
+  for (const mark of marks) account.saves.get(mark)?.repeatedBy.add(program);
   for (const mark of added)
     account.saves.set(mark, {
       mark,
       user,
       beganAtMs,
       program,
+      repeatedBy: new Set(),
       atMs,
       lastAtMs: atMs,
       isReplaced: false,

@@ -8,6 +8,8 @@ export interface Save {
   readonly user: Actor;
   /** The tab or process that has made it. */
   readonly program: object;
+  /** The programs that have saved it again, as a part of a list or an object. */
+  readonly repeatedBy: Set<object>;
   readonly atMs: number;
   /** When its call began. Others can see a backend's save before its call resolves. */
   readonly beganAtMs: number;
@@ -21,6 +23,8 @@ export interface Delete {
   readonly user: Actor;
   readonly atMs: number;
   readonly seen: readonly Mark[];
+  /** Other users' values that its program has saved again. It may count them as seen. */
+  readonly repeated?: readonly Mark[];
   /** The users who certainly have it: its author, and those who have synced after the author. */
   readonly knownTo: Set<Actor>;
   isSynced: boolean;

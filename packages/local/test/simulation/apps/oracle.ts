@@ -109,9 +109,9 @@ function hasDeleted(
   deletion: Delete,
   { mark, beganAtMs }: Save,
 ): boolean {
-  const { user, seen, undoneBy } = deletion;
+  const { user, seen, repeated = [], undoneBy } = deletion;
   const isKnown = user.app.kinds.includes(kindOf(mark));
-  if (!(isKnown ? seen.includes(mark) : beganAtMs <= deletion.atMs)) return false;
+  if (!(isKnown ? [...seen, ...repeated].includes(mark) : beganAtMs <= deletion.atMs)) return false;
   if (undoneBy === undefined)
     return isKnown || excuse(stage, "an older app deletes fields that it does not know");
   // The undo was rejected or lost, and its user was told.
