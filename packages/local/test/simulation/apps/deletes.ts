@@ -115,6 +115,8 @@ export async function undo(stage: Stage, user: Actor): Promise<void> {
 
 /** An offline user deletes a record and undoes that, which must be as if nothing had happened. */
 export async function deleteByMistake(stage: Stage, user: User): Promise<void> {
+  // Otherwise the delete may bring this tab a pull that another tab has stored.
+  await user.refresh();
   const [card] = await user.listEditable();
   if (card === undefined || card["$invalid"] || card.$conflicts?.$deleted) return;
   const stateOf = (shown: Card | undefined): string =>
