@@ -223,22 +223,58 @@ test("a close in the middle of any call ends it, and keeps what has resolved", a
   }
 });
 
-test.each([...LAYOUTS, { merge: MERGE }])(
-  "with %o, a value in conflict stays if the one that a form showed is rejected",
+describe("a form shows a save that is in conflict with Ann's, and is then rejected", () => {
+  async function saveAgain(options: object, [ofAnn, rejected, next]: object[]) {
+    const { ann, device } = await startBoard(options);
+    const eve = await device("eve");
+    const { cards } = eve;
+    await eve.sync();
+    const first = (await cards.get("1"))!;
+    await ann.cards.update("1", ofAnn).then(ann.sync);
+    await eve.sync().then(eve.goOffline);
+    await cards.update(first, rejected);
+    const form = (await cards.get("1"))!;
+    await eve.sync().then(eve.goOffline);
+    await cards.update(form, next);
+    return eve.card();
+  }
+  const due = (ms: number) => ({ details: { priority: 1, due: new Date(ms) } });
+
+  test.each([...LAYOUTS, { merge: MERGE }])(
+    "with %o, the next save keeps hers",
+    async (options) => {
+      const card = await saveAgain(options, [
+        { title: "toast", details: { priority: 2 } },
+        { title: "rye", details: { priority: 3 } },
+        { title: "oat", details: { priority: 1 } },
+      ]);
+      const { title, details } = conflictsOf(card);
+      expect([card.details, title]).toEqual([{ priority: 1 }, ["oat", "toast"]]);
+      expect(new Set(details)).toEqual(new Set([{ priority: 1 }, { priority: 2 }]));
+    },
+  );
+
+  test("the next save can remove a nested field", async () => {
+    const card = await saveAgain({ merge: MERGE }, [due(1), due(2), { details: { priority: 1 } }]);
+    expect(card.details).toEqual({ priority: 1 });
+  });
+});
+
+test.each([...LAYOUTS, { merge: MERGE }, { merge: { details: "latest" } }])(
+  "with %o, a form whose value was rejected keeps what its schema does not know",
   async (options) => {
     const { ann, device } = await startBoard(options);
-    const saveOf = (title: string, priority: number) => ({ title, details: { priority } });
+    const due = new Date(1);
+    await ann.cards.insert({ id: "2", title: "tea", details: { priority: 1, due } }).then(ann.sync);
     const eve = await device("eve");
-    await eve.sync();
-    const first = await eve.card();
-    await ann.cards.update("1", saveOf("toast", 2)).then(ann.sync);
+    const schema = Card.extend({ details: z.object({ priority: z.number() }).optional() });
+    const cards = cardsOf(eve.local, { ...options, schema });
     await eve.sync().then(eve.goOffline);
-    await eve.cards.update(first, saveOf("rye", 3));
-    const form = await eve.card();
+    await cards.update("2", { details: { priority: 2 } });
+    const form = (await cards.get("2"))!;
     await eve.sync().then(eve.goOffline);
-    await eve.cards.update(form, saveOf("oat", 4));
-    const { title, details } = conflictsOf(await eve.card());
-    expect(title).toEqual(["oat", "toast"]);
-    expect(new Set(details)).toEqual(new Set([{ priority: 2 }, { priority: 4 }]));
+    await cards.update(form, { details: { priority: 3 } });
+    const card = await eve.cards.get("2");
+    expect([card?.details, conflictsOf(card)]).toEqual([{ priority: 3, due }, {}]);
   },
 );

@@ -184,13 +184,11 @@ export class EditBase {
   }
 
   /**
-   * Whether another value has moved up in {@link named}, because the shown one has failed. Ann's
-   * form shows her "rye", in conflict with "toast". If "rye" is rejected, the form has still not
-   * shown "toast" in its place, so her next edit must not replace it.
+   * Whether the shown value of a name has failed, so that another is the first in {@link named}.
    */
   hasMovedUp(name: string): boolean {
     const [shown, ...others] = this.opened.named.get(name) ?? [];
-    const first = this.named.get(name)?.[0];
+    const first = others.length > 0 ? this.named.get(name)?.[0] : undefined;
     if (first === undefined || !others.includes(first)) return false;
     return !isSame(valueOfVersion(first), valueOfVersion(shown));
   }

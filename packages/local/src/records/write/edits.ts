@@ -108,20 +108,10 @@ export async function editsOfUpdates(
   const { patch, fields } = await storable(table, content, given, valid(checked));
 
   const edits: NameEdit[][] = [];
+  const edited = patched(content, patch);
   for (const update of updates) {
-    const { field } = update;
-    const isSet = view.stored(field).kind === "set";
-    const seenView = viewOf(seenVersions(update, now, { isSet, resolves }));
-    const edited = patched(content, patch);
-    const seen = await seenValues(table, seenView, update, { resolves, edited });
-    const values = await withUnknownOf(table, edited, field, seen, own(fields, field));
-    const stored = { seen: seenView.stored(field), now: view.stored(field) };
-    const keepsSeen = mayLoseUnknown(table, field, own(edited, field), seen) && !resolves;
-    const output = own(fields, field);
-    const isAbsent = seen.every((each) => each.version === undefined && each.output === undefined);
-    const empty = isAbsent ? await emptyOriginal(table, edited, field) : undefined;
-    const change = { ...stored, values, known: seen, output, resolves, keepsSeen, empty };
-    edits.push(editsOfField(table, field, change));
+    const output = own(fields, update.field);
+    edits.push(await editsOfUpdate(table, now, update, { edited, output, resolves }));
   }
 
   // What the record will show can differ from what was checked: Ann's label merges with Bob's, and
@@ -134,21 +124,57 @@ export async function editsOfUpdates(
   return edits;
 }
 
-/** The versions of an edit's base, corrected for the saves of its field that have failed. */
-function seenVersions(
-  { field, value, base }: FieldUpdate,
+interface CheckedEdit {
+  /** The record after the edit, as it is to be stored. */
+  readonly edited: Fields;
+  /** The field's new value, as the schema returns it. */
+  readonly output: unknown;
+  readonly resolves: boolean;
+}
+
+async function editsOfUpdate(
+  table: Table,
   now: VersionsByField,
-  { isSet, resolves }: { readonly isSet: boolean; readonly resolves: boolean },
-): VersionsByField {
-  const seen = new Map(base.named);
-  const replacesConflict = resolves || value === undefined;
-  for (const { name } of base.failed(field)) {
-    // If Ann's removal of a label was rejected, her base cannot say whether the label is back. So
-    // the members that a failed save has touched count as seen in their present state.
-    if (isSet) seen.set(name, now.get(name) ?? []);
-    else if (!replacesConflict && base.hasMovedUp(name)) seen.set(name, []);
-  }
-  return seen;
+  update: FieldUpdate,
+  { edited, output, resolves }: CheckedEdit,
+): Promise<NameEdit[]> {
+  const { field, base } = update;
+  const view = new FieldsView(table, base.opened.id, now);
+  const failed = base.failed(field).map(({ name }) => name);
+  // If Ann's removal of a label was rejected, her base cannot say whether the label is back. So
+  // the members that a failed save has touched count as seen in their present state.
+  const isSet = view.stored(field).kind === "set";
+  const members = (isSet ? failed : []).map((name) => [name, now.get(name) ?? []] as const);
+  const seenView = new FieldsView(table, base.opened.id, new Map([...base.named, ...members]));
+  const seen = await seenValues(table, seenView, update, { resolves, edited });
+  const hasNoValue = seen.every(({ version }) => version === undefined);
+  // If the only value that she has seen was rejected, her edit replaces the stored one.
+  const replaced =
+    hasNoValue && failed.length > 0
+      ? await seenValues(table, view, update, { resolves: false, edited })
+      : seen;
+  const isAbsent = hasNoValue && seen.every((each) => each.output === undefined);
+  const edits = editsOfField(table, field, {
+    seen: seenView.stored(field),
+    now: view.stored(field),
+    values: await withUnknownOf(table, edited, field, replaced, output),
+    known: seen,
+    output,
+    resolves,
+    keepsSeen: mayLoseUnknown(table, field, own(edited, field), replaced) && !resolves,
+    empty: isAbsent ? await emptyOriginal(table, edited, field) : undefined,
+  });
+  const keepsConflict = !resolves && !isSet && table.merge.get(field) !== "latest";
+  return keepsConflict ? edits.map((each) => keepingMovedUp(base, each)) : edits;
+}
+
+/**
+ * Ann's form shows her "rye", in conflict with "toast". If "rye" is rejected, the form has still
+ * not shown "toast" in its place. So her next value must not replace it, although a removal may.
+ */
+function keepingMovedUp(base: EditBase, edit: NameEdit): NameEdit {
+  const keeps = edit.values.length > 0 && base.hasMovedUp(edit.name);
+  return keeps ? { ...edit, replaces: () => false } : edit;
 }
 
 /** Many schemas drop the fields that they do not know, which would hide a typing mistake. */
