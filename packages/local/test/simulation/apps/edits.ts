@@ -195,8 +195,10 @@ async function saved(
 
   const card = await user.read(id);
   // A key also has the values that the save has not changed, even if the app does not know them.
+  // If a delete has followed the save at once, any value may have been among them.
+  const isInKey = (mark: Mark): boolean => card === undefined || marksIn(card).includes(mark);
   const isCarried = (mark: Mark): boolean =>
-    (stage.swarm.oneKey && (kindOf(mark) === "sprint" || marksIn(card).includes(mark))) ||
+    (stage.swarm.oneKey && (kindOf(mark) === "sprint" || isInKey(mark))) ||
     (kindOf(mark) === "sprint" && "details" in fields && !user.app.kinds.includes("sprint"));
   touch(stage, id, [...marks, ...[...account.saves.keys()].filter(isCarried)]);
   // The release writes all fields of a deleted record with the present time.
