@@ -8,6 +8,8 @@ export abstract class Actor {
   /** When its last change of an existing record began. */
   calledAtMs = 0;
   hasMetQuota = false;
+  /** Whether the last write-back that the servers refused had met the limit of siblings. */
+  hasMetFullKey = false;
   /** The keys of all changes that the servers have refused, as the events have reported them. */
   readonly refusedKeys: string[] = [];
 

@@ -11,6 +11,7 @@ import {
   shownIn,
 } from "./cards.js";
 import { DraftEditor, type Editor, FormEditor, RowEditor } from "./editors.js";
+import { excuse } from "./excuses.js";
 import { type Kind, kindOf, type Mark, marksIn } from "./marks.js";
 import type { Stage } from "./stage.js";
 import { choose } from "./swarm.js";
@@ -150,7 +151,9 @@ export async function resolves(
     const { code, message } = error as Error & { code?: string };
     const mayBeInvalid =
       stage.swarm.ranges || wasInvalid || (await user.list()).some((card) => card["$invalid"]);
-    if (code !== "VC_NO_RECORD" && !(code === "VC_INVALID_VALUE" && mayBeInvalid)) throw error;
+    if (code === "VC_TOO_MANY_SIBLINGS" && user.isBackend)
+      excuse(stage, "two write-backs fill a key");
+    else if (code !== "VC_NO_RECORD" && !(code === "VC_INVALID_VALUE" && mayBeInvalid)) throw error;
     stage.tell(user, `gets ${code}`, message);
     return false;
   }

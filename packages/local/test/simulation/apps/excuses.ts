@@ -25,6 +25,10 @@ export const EXCUSES = {
     DELETES,
     "Until then, the record can be incomplete",
   ],
+  "two write-backs fill a key": [
+    "apps/forms-and-conflicts.md",
+    "both write these values, and a field with more than 32 can fill its key.",
+  ],
   "a late rescue returns replaced values": [DELETES, "An old value can return."],
   "two valid edits make an invalid record": [
     "apps/schemas.md",

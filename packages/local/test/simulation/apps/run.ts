@@ -16,6 +16,7 @@ import {
   saveAgain,
   upsert,
 } from "./edits.js";
+import { excuse } from "./excuses.js";
 import {
   backUp,
   MONTH_MS,
@@ -235,7 +236,10 @@ async function heal({ stage, typists, uploaders }: Run): Promise<void> {
     if (resent === 0 && users.every(({ local }) => local.status.pending === 0))
       return syncAll(stage);
   }
-  fail("stuck", "the devices do not stop resending");
+  if (!users.some(({ hasMetFullKey }) => hasMetFullKey))
+    fail("stuck", "the devices do not stop resending");
+  excuse(stage, "two write-backs fill a key");
+  await syncAll(stage);
 }
 
 /** Syncs until no device has had anything to send, since a pull can cause a rescue. */

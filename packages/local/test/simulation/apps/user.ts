@@ -227,7 +227,9 @@ export class User extends Actor {
     if (event.type === "status") this.hasMetQuota ||= event.status.error?.detail === "quota";
     else this.#world.history.count(`event ${event.type}`);
     if (event.type === "rejected") this.refusedKeys.push(event.change.key);
-    if (event.type === "lost") this.refusedKeys.push(event.key);
+    if (event.type !== "lost") return;
+    this.refusedKeys.push(event.key);
+    this.hasMetFullKey = event.error.code === "VC_TOO_MANY_SIBLINGS";
   }
 
   #platform(): Platform {
