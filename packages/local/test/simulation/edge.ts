@@ -48,6 +48,8 @@ export class Edge {
   readonly denied: Set<string> = new Set();
   /** The users who may not write at all. */
   readonly readOnly: Set<string> = new Set();
+  /** The users whom the quota has refused. A tab that does not sync may never learn of it. */
+  readonly overQuota: Set<string> = new Set();
   /** The servers that refuse batches and send whole replies, as older releases do. */
   readonly older: Set<string> = new Set();
   /** Whether a write rule denies a request. */
@@ -93,6 +95,7 @@ export class Edge {
       if (isWrite(asked) && asked.isKept === true) echo?.arrived(asked);
       const answer = (reply: ClientReply, isStanding = false): void => {
         observe(reply);
+        if (reply.type === "errorReply" && reply.detail === "quota") this.overQuota.add(user);
         take(reply, isStanding);
       };
       if (!this.#allows(user, asked)) {

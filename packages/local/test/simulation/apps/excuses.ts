@@ -14,7 +14,7 @@ export const EXCUSES = {
   ],
   "a delete at the quota keeps nothing": [
     DELETES,
-    "The copy is waiting for room in the user's quota",
+    "A delete also skips the trash if there is no room to keep the record",
   ],
   "a restore takes an undo back": ["apps/restores.md", "the servers lose all later changes"],
   "a restore brings back a fragment that was deleted": [

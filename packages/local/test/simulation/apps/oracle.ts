@@ -116,7 +116,8 @@ function hasDeleted(
     return isKnown || excuse(stage, "an older app deletes fields that it does not know");
   // The undo was rejected or lost, and its user was told.
   if (setAside.get(undoneBy)?.includes(mark)) return true;
-  if (user.hasMetQuota) return excuse(stage, "a delete at the quota keeps nothing");
+  if (stage.edge.overQuota.has(user.name))
+    return excuse(stage, "a delete at the quota keeps nothing");
   return stage.ledger.isRestored && excuse(stage, "a restore takes an undo back");
 }
 
