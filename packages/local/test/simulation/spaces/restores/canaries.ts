@@ -63,16 +63,16 @@ export const RESTORE_CANARIES: readonly (readonly [string, string, number, Space
   [
     "a removal counts as leaving",
     "removed|undone",
-    8,
+    11,
     changing((lost, { member }) => (member === BOB ? { ...lost, isChoice: true } : lost)),
   ],
   ["an admin's decision does not end the wait", "progress", 787, dated(2 ** 50)],
-  ["a reader sends a lost removal", "rejected", 8, sending(RITA, BOB)],
+  ["a reader sends a lost removal", "rejected", 13, sending(RITA, BOB)],
   ["an admin sends a lost member unasked", "raised", 1, sending(ANN, JON)],
   [
     "a member who has lost his role does not wait",
     "rejected|lost",
-    8,
+    12,
     forgetting(({ user, member }) => user === JON && member === JON),
   ],
   ["a demotion is not sent again", "undone", 7, forgetting(({ member }) => member === DORA)],
@@ -80,7 +80,7 @@ export const RESTORE_CANARIES: readonly (readonly [string, string, number, Space
   [
     "a step-down is not sent again",
     "undone",
-    8,
+    11,
     forgetting(({ key }) => key.endsWith(STEPPED_DOWN)),
   ],
 ];
