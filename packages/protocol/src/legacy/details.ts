@@ -20,7 +20,7 @@ type Reported = Pick<ErrorReply | Refusal, "message" | "detail">;
  * a refusal before the client's hello.
  */
 const OF_ANY_RELEASE: Sentences = {
-  "in-conflict": /(?:^|: )(?:merged )?the (?:key|siblings) [^"]*: resolve the conflict first$/,
+  "in-conflict": /(?:^|: )(?:merged )?the (?:key|siblings) [^":]*: resolve the conflict first$/,
   "not-a-counter": /(?:^|: )the key has a value that is not a whole number[^":]*$/,
   "counter-overflow": /(?:^|: )a counter cannot go beyond[^":]*$/,
   "part-unavailable": /^part \d+ is unavailable/,
