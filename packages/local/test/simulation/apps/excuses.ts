@@ -21,6 +21,10 @@ export const EXCUSES = {
     "apps/restores.md",
     "If a user has deleted an incomplete record, it can be back in part",
   ],
+  "a restore brings back a field that an admin's delete did not see": [
+    "apps/restores.md",
+    "if the restore brings back a field that had been cleared",
+  ],
   "a refused rescue leaves a record incomplete": [
     DELETES,
     "Until then, the record can be incomplete",

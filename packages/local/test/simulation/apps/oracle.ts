@@ -175,6 +175,9 @@ function isExcusedFragment({ stage, account, ignored }: Case): boolean {
     return excuse(stage, "a refused rescue leaves a record incomplete");
   if (stage.ledger.isRestored && account.deletes.some(({ wasIncomplete }) => wasIncomplete))
     return excuse(stage, "a restore brings back a fragment that was deleted");
+  const isPurgedByAdmin = account.deletes.some(({ isForeign }) => isForeign);
+  if (stage.ledger.isRestored && isPurgedByAdmin && account.removed.size > 0)
+    return excuse(stage, "a restore brings back a field that an admin's delete did not see");
   if (account.hasReleasedWrite && stage.ledger.isRestored)
     return excuse(stage, "the release rescues nothing");
   return isLeftToRelease(stage, account);
