@@ -129,14 +129,19 @@ function nestedVersions({ original, parts }: StoredField): Map<string, Versions>
   const names = objects.flatMap((each) => Object.keys(valueOfVersion(each) as object));
   const versionsOf = (name: string): Versions => {
     const stored = parts.get(name) ?? [];
-    const replaced = hidesOriginal(stored)
-      ? stored.flatMap((each) => wasOf(valueOfVersion(each)))
-      : [];
+    const isReplaced = among(stored.flatMap((each) => wasOf(valueOfVersion(each))));
+    // Each edit of the object writes the original again. So a value that counts only because of a
+    // "base" takes that part's time and author, or it would hide the edit that has replaced it.
+    const bases = stored.filter((each) => valueOfVersion(each) === AS_IN_ORIGINAL);
+    const counting = (each: RecordVersion): Versions => {
+      const value = valueOfVersion(each);
+      return isReplaced(value) ? bases.map((base) => withValue(base, value)) : [each];
+    };
     const ofOriginal = objects
       .filter((each) => !("isDefault" in each) || stored.length === 0)
       .map((each) => withValue(each, own(valueOfVersion(each), name)))
       .filter((each) => valueOfVersion(each) !== undefined)
-      .filter((each) => !replaced.some(among([valueOfVersion(each)])));
+      .flatMap(counting);
     const ofParts = stored.map((each) => withValue(each, own(valueOfVersion(each), "value")));
     // As with the fields of a record, a removal loses to a concurrent edit.
     return byTime([...ofParts, ...ofOriginal].filter((each) => valueOfVersion(each) !== undefined));
