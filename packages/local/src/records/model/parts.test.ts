@@ -26,3 +26,15 @@ test.each([
   const values = versions.map((each) => valueOfVersion(each) as { priority: number });
   expect(versions.map(({ user }, i) => `${user}:${values[i]?.priority}`)).toEqual(given.order);
 });
+
+test("many inserts of one id give a replaced value one version for each insert", () => {
+  const users = Array.from({ length: 60 }, (_, i) => `user${i}`);
+  const bases = users.map((user) => version(user, 10, "base"));
+  const versions = mergedVersions({
+    name: "details",
+    kind: "fields",
+    original: users.map((user) => version(user, 10, { priority: 1 })),
+    parts: new Map([["priority", [version("ann", 20, { value: 2, was: [1] }), ...bases]]]),
+  });
+  expect(versions.map(({ user }) => user)).toEqual(["ann", ...users]);
+});

@@ -132,10 +132,12 @@ function nestedVersions({ original, parts }: StoredField): Map<string, Versions>
     const isReplaced = among(stored.flatMap((each) => wasOf(valueOfVersion(each))));
     // Each edit of the object writes the original again. So a value that counts only because of a
     // "base" takes that part's time and author, or it would hide the edit that has replaced it.
-    const bases = stored.filter((each) => valueOfVersion(each) === AS_IN_ORIGINAL);
-    const counting = (each: RecordVersion): Versions => {
+    const bases = stored.filter(isBase);
+    const counting = (each: RecordVersion, at: number, all: Versions): Versions => {
       const value = valueOfVersion(each);
-      return isReplaced(value) ? bases.map((base) => withValue(base, value)) : [each];
+      if (!isReplaced(value)) return [each];
+      const isRepeated = all.slice(0, at).some((other) => isSameData(valueOfVersion(other), value));
+      return isRepeated ? [] : bases.map((base) => withValue(base, value));
     };
     const ofOriginal = objects
       .filter((each) => !("isDefault" in each) || stored.length === 0)
@@ -246,7 +248,11 @@ export function partsOfOriginal(
 }
 
 function hidesOriginal(part: Versions | undefined): boolean {
-  return part !== undefined && !part.some((each) => valueOfVersion(each) === AS_IN_ORIGINAL);
+  return part !== undefined && !part.some(isBase);
+}
+
+function isBase(version: RecordVersion): boolean {
+  return valueOfVersion(version) === AS_IN_ORIGINAL;
 }
 
 /**
@@ -266,7 +272,7 @@ export function foldParts(
       ? container.find((each) => each === member)
       : own(container, `${member}`);
   const stays = (member: Member): boolean =>
-    seen.parts.get(member)?.some((each) => valueOfVersion(each) !== AS_IN_ORIGINAL) === true &&
+    seen.parts.get(member)?.some((each) => !isBase(each)) === true &&
     at(value, member) !== undefined &&
     isSameData(at(value, member), at(shown, member));
   const staying = [...seen.parts.keys()].filter(stays);
