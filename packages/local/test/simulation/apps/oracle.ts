@@ -122,13 +122,17 @@ function hasDeleted(
 }
 
 function isDeletedByAdmin({ stage, account }: Case, { user }: Save): boolean {
-  if (!user.isBackend || !account.deletes.some(({ isForeign }) => isForeign)) return false;
+  if (!user.isBackend || !hasAdminDelete(account)) return false;
   return excuse(stage, "an admin's delete takes a backend's edit with it");
 }
 
-function isOfBackendAndAdmin({ saves, deletes }: Account): boolean {
-  const hasBackendSave = [...saves.values()].some(({ user }) => user.isBackend);
-  return hasBackendSave && deletes.some(({ isForeign }) => isForeign);
+function isOfBackendAndAdmin(account: Account): boolean {
+  const hasBackendSave = [...account.saves.values()].some(({ user }) => user.isBackend);
+  return hasBackendSave && hasAdminDelete(account);
+}
+
+function hasAdminDelete({ deletes }: Account): boolean {
+  return deletes.some(({ isForeign }) => isForeign);
 }
 
 function isFaultOfRelease({ stage, account }: Case, { mark, user }: Save): boolean {
@@ -175,8 +179,7 @@ function isExcusedFragment({ stage, account, ignored }: Case): boolean {
     return excuse(stage, "a refused rescue leaves a record incomplete");
   if (stage.ledger.isRestored && account.deletes.some(({ wasIncomplete }) => wasIncomplete))
     return excuse(stage, "a restore brings back a fragment that was deleted");
-  const isPurgedByAdmin = account.deletes.some(({ isForeign }) => isForeign);
-  if (stage.ledger.isRestored && isPurgedByAdmin && account.removed.size > 0)
+  if (stage.ledger.isRestored && hasAdminDelete(account) && account.removed.size > 0)
     return excuse(stage, "a restore brings back a field that an admin's delete did not see");
   if (account.hasReleasedWrite && stage.ledger.isRestored)
     return excuse(stage, "the release rescues nothing");
