@@ -35,17 +35,10 @@ function fromCatalog(name: string): string {
   return `${name}@${lines.split(`\n  ${name}: `)[1]?.split("\n")[0]}`;
 }
 
-/** What Vite's template and the compiler need, and the package of "Query records". */
+/** What Vite's template and the compiler need. */
 const PACKAGES = [
   "@vitejs/plugin-react@6.4.0",
-  ...[
-    "@babel/core",
-    "@tanstack/react-db",
-    "babel-plugin-react-compiler",
-    "react",
-    "react-dom",
-    "vite",
-  ].map(fromCatalog),
+  ...["@babel/core", "babel-plugin-react-compiler", "react", "react-dom", "vite"].map(fromCatalog),
 ];
 
 const TEMPLATE = {

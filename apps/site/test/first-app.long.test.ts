@@ -41,7 +41,7 @@ const run = promisify(execFile);
 /** The packages of the project, by the folder that depends on them. */
 const PACKAGES = {
   "apps/client": ["@vclock/dev"],
-  "packages/local": ["@tanstack/react-db", "zod"],
+  "packages/local": ["zod"],
   "examples/shared-list": [
     "@types/react",
     "@types/react-dom",
@@ -56,8 +56,8 @@ const PACKAGES = {
 const TEMPLATE = {
   "package.json": '{ "type": "module" }',
   "index.html": '<div id="root"></div><script type="module" src="/src/main.tsx"></script>',
-  // Vite compiles JSX by itself. It would reload the page when a later step imports these packages.
-  "node_modules/@vitejs/plugin-react/index.js": `const include = ["@tanstack/react-db", "react/jsx-dev-runtime"];
+  // Vite compiles JSX by itself. It would reload the page when it finds this import late.
+  "node_modules/@vitejs/plugin-react/index.js": `const include = ["react/jsx-dev-runtime"];
     module.exports = () => ({ name: "react", config: () => ({ optimizeDeps: { include } }) });`,
   "src/auth.ts": 'export const signIn = async () => ({ user: "u1", token: async () => "jwt" });',
   "src/main.tsx": MAIN,

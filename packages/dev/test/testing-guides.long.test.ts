@@ -2,7 +2,7 @@
 import { execFile } from "node:child_process";
 import { mkdir, mkdtemp, readFile, realpath, rm, symlink, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
-import { dirname, join } from "node:path";
+import { basename, dirname, join } from "node:path";
 import { withAssertions } from "@vclock/toolkit/examples";
 import { afterAll, beforeAll, expect, it } from "vitest";
 
@@ -39,6 +39,9 @@ const PROGRAMS = [
   "schemas",
   "record-size",
   "keys",
+  "status",
+  "../reference/local-keys",
+  "../reference/local-alternatives",
 ];
 /** What those blocks take for granted. The devices are offline until a comment says otherwise. */
 const GIVEN = `
@@ -106,7 +109,7 @@ beforeAll(async () => {
   for (const name of INSTALLED) await install(name, join(PACKAGE, "node_modules", name));
   await writeFile(join(folder, "package.json"), JSON.stringify({ type: "module" }));
   await writeFile(join(folder, "tsconfig.json"), JSON.stringify({ compilerOptions }));
-  for (const guide of ["testing", "backends", "react"]) {
+  for (const guide of ["testing", "backends", "react", "../reference/local-alternatives"]) {
     const text = await readFile(join(ROOT, `docs/apps/${guide}.md`), "utf8");
     for (const block of text.split("```")) {
       const [, first = "", ...code] = block.split("\n");
@@ -153,8 +156,9 @@ it("the example for node:test passes, and its process ends", async () => {
 
 it.each(PROGRAMS)("the examples of %s.md give the results that they show", async (guide) => {
   const text = await readFile(join(ROOT, `docs/apps/${guide}.md`), "utf8");
-  await writeFile(join(folder, `${guide}.mjs`), programOf(guide, text));
-  const { hasFailed, output } = await node(`${guide}.mjs`);
+  const file = `${basename(guide)}.mjs`;
+  await writeFile(join(folder, file), programOf(guide, text));
+  const { hasFailed, output } = await node(file);
   expect(hasFailed ? output : "").toBe("");
   expect(hasFailed).toBe(false);
 });
