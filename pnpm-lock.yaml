@@ -707,6 +707,9 @@ importers:
       yjs:
         specifier: 'catalog:'
         version: 13.6.33
+      zod:
+        specifier: 'catalog:'
+        version: 4.6.7
 
   examples/causal-chat:
     dependencies:

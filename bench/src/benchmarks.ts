@@ -16,6 +16,7 @@ import { sites } from "./benchmarks/sites.js";
 import { slowDisk } from "./benchmarks/slow-disk.js";
 import { spaces } from "./benchmarks/spaces.js";
 import { systems } from "./benchmarks/systems.js";
+import { year } from "./benchmarks/year.js";
 
 export const BENCHMARKS: readonly Benchmark[] = [
   systems,
@@ -32,4 +33,5 @@ export const BENCHMARKS: readonly Benchmark[] = [
   network,
   browser,
   records,
+  year,
 ];

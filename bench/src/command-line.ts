@@ -63,7 +63,7 @@ const FLAGS = {
   repetitions: option(COUNT, "repeat each measurement N times; figures are medians"),
   keys: option(COUNT, "keys in the store; of large-store, in the large ones"),
   devices: option(COUNT, "of devices: how many are idle; default: 10000"),
-  cases: option(text("NAMES"), "of network: only these, such as first-sync,files"),
+  cases: option(text("NAMES"), "of network and year: only these, such as first-sync,files"),
   help: toggle("show this help"),
 };
 
@@ -106,6 +106,21 @@ export function parseCommandLine(args: readonly string[]): CommandLine {
     settings[name] = value ?? flag.fallback;
   }
   return { names: positionals, settings: settings as Settings };
+}
+
+/**
+ * The cases of a benchmark that `--cases` selects, with their names.
+ * @throws UsageError
+ */
+export function wantedCases<Case>(
+  settings: Settings,
+  cases: Readonly<Record<string, Case>>,
+): [string, Case][] {
+  const known = Object.keys(cases);
+  return (settings.cases?.split(",") ?? known).map((name) => {
+    if (known.includes(name)) return [name, cases[name] as Case];
+    throw new UsageError(`--cases: unknown case "${name}". Use some of ${known.join(",")}.`);
+  });
 }
 
 /** @param benchmarks those that run when none is named, and `load` */

@@ -15,6 +15,15 @@ afterAll(() => rm(directory, { recursive: true }));
 
 const { signal } = new AbortController();
 
+/** The cells of the first table that the command has printed. */
+function linesOf(printed: string): string[][] {
+  const [, table = ""] = printed.split("\n\n");
+  return table
+    .split("\n")
+    .toSpliced(1, 1)
+    .map((line) => line.trim().split(/ {2,}/));
+}
+
 it("measures what it is asked to, prints tables and writes them as JSON", async () => {
   let printed = "";
   const output = { print: (text: string) => void (printed += text), progress: () => undefined };
@@ -51,16 +60,23 @@ it.each(BENCHMARKS.filter(({ unpublished }) => unpublished))(
     const output = { print: (text: string) => void (printed += text), progress: () => undefined };
     await run([name, "--quick", "--dir", directory], output, signal);
     if (printed.includes("Left out")) return;
-    const [, table = ""] = printed.split("\n\n");
-    const lines = table
-      .split("\n")
-      .toSpliced(1, 1)
-      .map((line) => line.trim().split(/ {2,}/));
+    const lines = linesOf(printed);
     expect(lines[0]).toEqual(expect.arrayContaining([...unpublished]));
     expect(wrongRatios(lines)).toEqual([]);
   },
   120_000,
 );
+
+it("year has a figure in each row, and its ratios are their quotients", async () => {
+  let printed = "";
+  const output = { print: (text: string) => void (printed += text), progress: () => undefined };
+  await run(["year", "--quick", "--dir", directory], output, signal);
+  if (printed.includes("Left out")) return;
+  const lines = linesOf(printed);
+  expect(lines.length).toBeGreaterThan(1);
+  expect(lines.filter(([, , , ours = "–"]) => ours === "–")).toEqual([]);
+  expect(wrongRatios(lines)).toEqual([]);
+}, 240_000);
 
 it.each([
   [["disc"], 'Unknown benchmark "disc". Use some of systems, large-store,'],

@@ -1,7 +1,7 @@
 import type { Benchmark } from "../benchmark.js";
 import { withChromium } from "../browser/chromium.js";
 import { inRounds } from "../browser/rounds.js";
-import { type Settings, UsageError } from "../command-line.js";
+import { wantedCases } from "../command-line.js";
 import { cardsOf } from "../network/cards.js";
 import * as cases from "../network/cases.js";
 import { BITS_PER_SECOND, ROUND_TRIP_MS } from "../network/remote-tab.js";
@@ -41,7 +41,7 @@ export const network: Benchmark = {
     withChromium(run.workspace, async (launch) => {
       const { settings, progress } = run;
       const sizes = settings.quick ? cases.QUICK : cases.FULL;
-      const wanted = wantedCases(settings);
+      const wanted = wantedCases(settings, CASES);
       const stage = new Stage(run, [await launch(), await launch()]);
       try {
         await stage.start();
@@ -73,14 +73,6 @@ export const network: Benchmark = {
       }
     }),
 };
-
-function wantedCases(settings: Settings): [string, Prepare][] {
-  const known = Object.keys(CASES);
-  return (settings.cases?.split(",") ?? known).map((name) => {
-    if (known.includes(name)) return [name, CASES[name] as Prepare];
-    throw new UsageError(`--cases: unknown case "${name}". Use some of ${known.join(",")}.`);
-  });
-}
 
 function onAllSides(prepare: typeof cases.firstSync): Prepare {
   return async ({ sides }, sizes) => {

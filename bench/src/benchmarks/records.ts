@@ -4,11 +4,11 @@ import type { Benchmark } from "../benchmark.js";
 import { withChromium } from "../browser/chromium.js";
 import { startInMemory } from "../browser/libraries.js";
 import { inRounds } from "../browser/rounds.js";
-import { bundle, LONG_TASK_MS, Tab } from "../browser/tab.js";
+import { bundle, LONG_TASK_MS, longestTaskOf, Tab } from "../browser/tab.js";
 import { KEYS_PER_RECORD, SCHEMA, todoOf } from "../browser/todos.js";
 import { BoardServer } from "../network/board-server.js";
 import { cardsOf } from "../network/cards.js";
-import { ratio } from "../results/ratio.js";
+import { alone, compared } from "../results/rows.js";
 import { type Cell, figure } from "../results/table.js";
 import { medianOf, type Rounds } from "../statistics.js";
 import { isWanted } from "../systems/start.js";
@@ -84,26 +84,18 @@ function recordsIn(keys: number): number {
 function rowsOf([large = [], small = [], dexie = []]: readonly Figures[][]): Cell[][] {
   const of = (rounds: readonly Figures[], name: keyof Figures): Rounds =>
     rounds.map((figures) => figures[name]);
-  const compared = (title: string, name: keyof Figures, other: string, rounds: Figures[]) => {
-    const ours = of(large, name);
-    const theirs = of(rounds, name);
-    return [title, other, ratio(ours, theirs), medianOf(ours), medianOf(theirs)];
-  };
-  const longest = (name: keyof Figures): Cell =>
-    Math.max(...of(large, name).map((ms = 0) => ms)) || `under ${LONG_TASK_MS}`;
+  const against = (title: string, name: keyof Figures, other: string, rounds: Figures[]) =>
+    compared(title, of(large, name), other, of(rounds, name));
+  const longest = (name: keyof Figures): Cell => longestTaskOf(of(large, name));
   const fewKeys = `${figure(SMALL_KEYS)} keys`;
   return [
-    compared(`opening the copy and showing ${SHOWN} records, ms`, "open", "Dexie", dexie),
+    against(`opening the copy and showing ${SHOWN} records, ms`, "open", "Dexie", dexie),
     alone("longest task while opening, ms", longest("openTask")),
     alone("first sync, ms", medianOf(of(large, "firstSync"))),
     alone("longest task of the first sync, ms", longest("firstSyncTask")),
-    compared("an edit, ms", "edit", fewKeys, small),
-    compared("a subscription to one key, µs", "subscribeUs", fewKeys, small),
+    against("an edit, ms", "edit", fewKeys, small),
+    against("a subscription to one key, µs", "subscribeUs", fewKeys, small),
   ];
-}
-
-function alone(title: string, cell: Cell): Cell[] {
-  return [title, undefined, undefined, cell, undefined];
 }
 
 async function memoryRows(tab: Tab, server: BoardServer, count: number): Promise<Cell[][]> {

@@ -8,6 +8,7 @@ import { gzipSync } from "node:zlib";
 import type { BrowserContext, CDPSession, Page } from "playwright-core";
 import { build } from "rolldown";
 import type { Settings } from "../command-line.js";
+import type { Rounds } from "../statistics.js";
 
 /** The browser does not report shorter tasks. */
 export const LONG_TASK_MS = 50;
@@ -21,6 +22,11 @@ const WATCH_TASKS = `
   new PerformanceObserver((tasks) => {
     for (const { duration } of tasks.getEntries()) longestTaskMs = Math.max(longestTaskMs, duration);
   }).observe({ type: "longtask" });`;
+
+/** The longest task of any round, for a table. */
+export function longestTaskOf(rounds: Rounds): number | string {
+  return Math.max(...rounds.map((ms = 0) => ms)) || `under ${LONG_TASK_MS}`;
+}
 
 export interface Bundle {
   /** Of its file in the folder `page`. */
@@ -79,6 +85,16 @@ export class Tab {
     return this.#page.evaluate("longestTaskMs");
   }
 
+  /** Starts `longestTaskMs` over. */
+  async forgetTasks(): Promise<void> {
+    await this.#page.evaluate("longestTaskMs = 0");
+  }
+
+  /** The CPU time of the main thread so far. Other programs hardly change it. */
+  cpuMs(): Promise<number> {
+    return this.#metricMs("ThreadTime");
+  }
+
   /** @throws if the page keeps working for a minute */
   async untilIdle(): Promise<void> {
     const deadlineMs = performance.now() + IDLE_WAIT_MS_MAX;
@@ -111,8 +127,12 @@ export class Tab {
     return result;
   }
 
-  async #busyMs(): Promise<number> {
+  #busyMs(): Promise<number> {
+    return this.#metricMs("TaskDuration");
+  }
+
+  async #metricMs(metric: string): Promise<number> {
     const { metrics } = await this.#session.send("Performance.getMetrics");
-    return 1_000 * (metrics.find(({ name }) => name === "TaskDuration")?.value ?? 0);
+    return 1_000 * (metrics.find(({ name }) => name === metric)?.value ?? 0);
   }
 }
