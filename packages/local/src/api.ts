@@ -12,7 +12,7 @@ import type {
   StoredMap,
   StoredSet,
 } from "@vclock/sdk";
-import type { Progress } from "./device/machine/io.js";
+import type { Progress } from "./device/network/io.js";
 import type { PrefixState } from "./device/prefixes.js";
 import type { Failure } from "./device/state.js";
 import type { DeviceStorage } from "./storage/storage.js";

@@ -1,7 +1,7 @@
 /** What a first sync downloads, with and without compression. */
 import { randomUUID } from "node:crypto";
 import { describe, expect, it } from "vitest";
-import { MessageSizer } from "../src/device/machine/message-sizer.js";
+import { MessageSizer } from "../src/device/network/message-sizer.js";
 import { contentOf, deviceOf } from "./support/device.js";
 import { clientOf, SETUPS } from "./support/servers.js";
 import { startWorld } from "./support/world.js";

@@ -8,7 +8,7 @@ import { CausalContext, VersionVector } from "@vclock/clock";
 import type { DeleteRequest, KeyChange, UpdateRequest } from "@vclock/protocol";
 import { isWithin } from "@vclock/protocol/internal";
 import { assert } from "./assert.js";
-import type { Request } from "./machine/connector.js";
+import type { Request } from "./network/connector.js";
 import { type Meta, sessionOf } from "./meta.js";
 import { isHeld } from "./outbox/holds.js";
 import { type State, StateChanges } from "./state.js";

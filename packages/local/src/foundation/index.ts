@@ -14,7 +14,7 @@ export { checkProfile, type Profile, profileIn } from "./profile.js";
 export { FailureError, failureOf } from "../device/failure.js";
 export { groupBy } from "../device/group-by.js";
 export { compareKeys, firstWhere } from "../device/key-order.js";
-export { idFrom } from "../device/machine/core.js";
+export { idFrom } from "../device/network/core.js";
 export type { PrefixState } from "../device/prefixes.js";
 export type { Failure } from "../device/state.js";
 export { encodeValue, isSameValue } from "../device/view.js";

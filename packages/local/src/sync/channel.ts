@@ -11,7 +11,7 @@ import type {
   Settled,
 } from "../device/channel/io.js";
 import { FailureError } from "../device/failure.js";
-import type { MachineConfig } from "../device/machine/io.js";
+import type { MachineConfig } from "../device/network/io.js";
 import type { Failure, Source } from "../device/state.js";
 import { type Platform, Runner } from "./runner.js";
 

@@ -13,7 +13,7 @@ import { failureOf } from "../device/failure.js";
 import { moveJobs } from "../device/files/jobs.js";
 import type { Pair } from "../device/key-order.js";
 import { destroy, open } from "../device/lifecycle.js";
-import type { Effects, Input, MachineConfig, SyncStatus } from "../device/machine/io.js";
+import type { Effects, Input, MachineConfig, SyncStatus } from "../device/network/io.js";
 import { Machine } from "../device/machine/machine.js";
 import { union } from "../device/meta.js";
 import { moveChanges, type Moves } from "../rules/guest.js";

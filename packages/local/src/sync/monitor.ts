@@ -5,7 +5,7 @@
 import { isEqual } from "@vclock/sdk/internal";
 import type { LocalEvent, LocalStatus } from "../api.js";
 import type { Pair } from "../device/key-order.js";
-import type { SyncStatus } from "../device/machine/io.js";
+import type { SyncStatus } from "../device/network/io.js";
 import { findFirstHold } from "../device/outbox/holds.js";
 import type { Meta } from "../device/meta.js";
 import { ANONYMOUS } from "../device/owner.js";

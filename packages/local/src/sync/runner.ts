@@ -3,7 +3,7 @@
  */
 import type { ChannelEvents } from "@vclock/sdk/internal";
 import { failureOf } from "../device/failure.js";
-import type { Effect, Now, RunnerEffects, RunnerInput, TokenInput } from "../device/machine/io.js";
+import type { Effect, Now, RunnerEffects, RunnerInput, TokenInput } from "../device/network/io.js";
 import type { StateChanges } from "../device/state.js";
 
 /** The clocks, the app's token function and the network. None calls back at once. */

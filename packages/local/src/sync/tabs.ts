@@ -5,7 +5,7 @@
  * @see SPEC.md D-8
  */
 import { isEqual } from "@vclock/sdk/internal";
-import type { SyncStatus } from "../device/machine/io.js";
+import type { SyncStatus } from "../device/network/io.js";
 import { OFFLINE } from "./monitor.js";
 
 /** A tab takes over if the syncing one has not answered for this long, because it is frozen. */

@@ -7,9 +7,9 @@
  *
  * @see SPEC.md D-15
  */
-import { Connector } from "../machine/connector.js";
-import { Core } from "../machine/core.js";
-import type { MachineConfig, Now } from "../machine/io.js";
+import { Connector } from "../network/connector.js";
+import { Core } from "../network/core.js";
+import type { MachineConfig, Now } from "../network/io.js";
 import { RateShare } from "../machine/rate-share.js";
 import type { Source } from "../state.js";
 import type { ChannelEffects, ChannelInput, Settled, Submitted } from "./io.js";

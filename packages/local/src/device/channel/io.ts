@@ -8,8 +8,8 @@ import type {
   UpdateRequest,
   WriteReply,
 } from "@vclock/protocol";
-import type { Request } from "../machine/connector.js";
-import type { Outcome, RunnerEffects, RunnerInput } from "../machine/io.js";
+import type { Request } from "../network/connector.js";
+import type { Outcome, RunnerEffects, RunnerInput } from "../network/io.js";
 import type { Owner } from "../meta.js";
 
 /** The channel adds the id and the timeout. */

@@ -5,10 +5,10 @@
  */
 import { ProtocolError } from "@vclock/protocol";
 import { isFinal } from "../failure.js";
-import type { Connection } from "../machine/connection.js";
-import { type Connector, OTHER_USER, SIGNED_OUT } from "../machine/connector.js";
-import { Backoff, type Core } from "../machine/core.js";
-import { encodeRequest } from "../machine/frames.js";
+import type { Connection } from "../network/connection.js";
+import { type Connector, OTHER_USER, SIGNED_OUT } from "../network/connector.js";
+import { Backoff, type Core } from "../network/core.js";
+import { encodeRequest } from "../network/frames.js";
 import type { RateShare } from "../machine/rate-share.js";
 import { type Transmission, type Transmitted, Transmitter } from "../machine/transmitter.js";
 import { mayActFor } from "../owner.js";

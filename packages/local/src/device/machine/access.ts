@@ -8,9 +8,9 @@ import type { ChangesReply, ChangesRequest } from "@vclock/protocol";
 import { listActivePrefixes, sessionOf, listWantedPrefixes } from "../meta.js";
 import { allow, isWorthRetrying, refuse, revoke } from "../prefixes.js";
 import type { StateChanges, Failure } from "../state.js";
-import type { Answer } from "./connection.js";
-import { Backoff, type Core } from "./core.js";
-import { type Connector, type Request, SIGNED_OUT } from "./connector.js";
+import type { Answer } from "../network/connection.js";
+import { Backoff, type Core } from "../network/core.js";
+import { type Connector, type Request, SIGNED_OUT } from "../network/connector.js";
 
 /** How often the device asks whether a denial is over. */
 const RETRY_MS = 600_000;

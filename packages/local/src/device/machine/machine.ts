@@ -8,10 +8,10 @@
  */
 import type { Source } from "../state.js";
 import { Access } from "./access.js";
-import { Core } from "./core.js";
-import type { Effects, Input, SyncStatus, MachineConfig, Now } from "./io.js";
-import { Connector, SIGNED_OUT } from "./connector.js";
-import { OwnerGuard } from "./owner-guard.js";
+import { Core } from "../network/core.js";
+import type { Effects, Input, SyncStatus, MachineConfig, Now } from "../network/io.js";
+import { Connector, SIGNED_OUT } from "../network/connector.js";
+import { OwnerGuard } from "../network/owner-guard.js";
 import { Puller } from "./puller.js";
 import { Pusher } from "./pusher.js";
 import { Waits } from "./waits.js";

@@ -12,7 +12,7 @@ import { expect, it } from "vitest";
 import { RULES } from "../../rules/index.js";
 import { firstMeta } from "../meta.js";
 import { StateChanges, State } from "../state.js";
-import type { Input } from "./io.js";
+import type { Input } from "../network/io.js";
 import { Machine } from "./machine.js";
 
 const KEY = "a/1";

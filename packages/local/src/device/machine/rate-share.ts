@@ -1,7 +1,7 @@
 /** Keeps requests within a share of the user's rate limit. @see SPEC.md D-15 */
 import { costOfWrite } from "@vclock/protocol/internal";
-import type { Connection } from "./connection.js";
-import type { Core } from "./core.js";
+import type { Connection } from "../network/connection.js";
+import type { Core } from "../network/core.js";
 
 /** A server handles a write in one go, and other users wait meanwhile. So a share is divided. */
 const WRITES_PER_SECOND = 3;

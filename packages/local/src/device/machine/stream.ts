@@ -8,11 +8,11 @@ import type { VersionVector } from "@vclock/clock";
 import type { ChangesReply } from "@vclock/protocol";
 import { encodeStreamMessage, isComplete, UNTAKEN_MAX } from "@vclock/protocol/internal";
 import type { PageRequest } from "../cut/pull.js";
-import type { Answer, Connection } from "./connection.js";
-import type { Connector } from "./connector.js";
-import type { Core } from "./core.js";
-import type { Now } from "./io.js";
-import type { MessageSizer } from "./message-sizer.js";
+import type { Answer, Connection } from "../network/connection.js";
+import type { Connector } from "../network/connector.js";
+import type { Core } from "../network/core.js";
+import type { Now } from "../network/io.js";
+import type { MessageSizer } from "../network/message-sizer.js";
 import { Window } from "./window.js";
 
 /** Below 1, so that a full page uses up the first window. */

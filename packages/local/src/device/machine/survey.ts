@@ -3,9 +3,9 @@ import type { NodeId, VersionVector } from "@vclock/clock";
 import type { ChangesReply, Consistency, ReadReply } from "@vclock/protocol";
 import { listActivePrefixes, type Meta } from "../meta.js";
 import { probe } from "./access.js";
-import type { Answer } from "./connection.js";
-import type { Core } from "./core.js";
-import type { Connector } from "./connector.js";
+import type { Answer } from "../network/connection.js";
+import type { Core } from "../network/core.js";
+import type { Connector } from "../network/connector.js";
 
 export interface Survey {
   /** The clock of a server that has everything that a majority has. */

@@ -7,8 +7,8 @@
 import { timeOf } from "../meta.js";
 import { addMark, correctTime, hasTtl, findLastMark, offsetAfter, type Reading } from "../time.js";
 import { isSteady } from "../timeline.js";
-import type { Core } from "./core.js";
-import type { Now } from "./io.js";
+import type { Core } from "../network/core.js";
+import type { Now } from "../network/io.js";
 
 /** The edits of other tabs cause at most one mark in this time. */
 const MARK_PAUSE_MS = 5_000;

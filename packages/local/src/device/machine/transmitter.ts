@@ -6,10 +6,10 @@ import { FRAME_HEADER_BYTES } from "@vclock/protocol";
 import { encodePiece, type PieceReply } from "@vclock/protocol/internal";
 import { failureOf } from "../failure.js";
 import { findSizeError } from "../outbox/check.js";
-import type { Answer, Asked, Connection, Reply } from "./connection.js";
-import type { Connector } from "./connector.js";
-import type { Core } from "./core.js";
-import { MessageSizer } from "./message-sizer.js";
+import type { Answer, Asked, Connection, Reply } from "../network/connection.js";
+import type { Connector } from "../network/connector.js";
+import type { Core } from "../network/core.js";
+import { MessageSizer } from "../network/message-sizer.js";
 import { SendWindow } from "./send-window.js";
 
 /** Messages are sized up to this. A request of up to twice the current size is sent whole. */

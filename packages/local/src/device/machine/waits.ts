@@ -8,9 +8,9 @@ import { listActivePrefixes } from "../meta.js";
 import { explainSetAside } from "../prefixes.js";
 import type { Failure } from "../state.js";
 import type { Access } from "./access.js";
-import type { Connection } from "./connection.js";
-import { Backoff, type Core } from "./core.js";
-import { type Connector, SIGNED_OUT } from "./connector.js";
+import type { Connection } from "../network/connection.js";
+import { Backoff, type Core } from "../network/core.js";
+import { type Connector, SIGNED_OUT } from "../network/connector.js";
 import type { Puller } from "./puller.js";
 import { readClock } from "./survey.js";
 
