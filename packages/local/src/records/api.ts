@@ -47,8 +47,8 @@ export interface CollectionOptions<T, Input = T> {
 }
 
 /**
- * - `set`: an array of distinct strings, numbers or booleans. Each member is added and removed by
- *   itself, and an add wins over a concurrent removal.
+ * - `set`: an array of distinct strings, numbers, booleans or references of files. Each member is
+ *   added and removed by itself, and an add wins over a concurrent removal.
  * - `fields`: an object, whose fields are edited like those of a record.
  * - `latest`: the latest value wins, without a conflict.
  */

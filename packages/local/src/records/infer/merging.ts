@@ -11,6 +11,7 @@
 import { own } from "@vclock/protocol/internal";
 import type { EditBase } from "../model/edit-base.js";
 import { isContainer, type PartKind } from "../model/parts.js";
+import { membersById } from "../model/set-members.js";
 import { type Table, warn } from "../model/table.js";
 import { isSame } from "../model/values.js";
 import type { FieldUpdate } from "../write/edits.js";
@@ -42,8 +43,8 @@ export function withEarlierSaves(table: Table, update: FieldUpdate): FieldUpdate
 }
 
 function hasSameMembers(a: readonly unknown[], b: readonly unknown[]): boolean {
-  const both = new Set([...a, ...b]);
-  return both.size === new Set(a).size && both.size === new Set(b).size;
+  const { size } = membersById([...a, ...b]);
+  return size === membersById(a).size && size === membersById(b).size;
 }
 
 /**
@@ -57,9 +58,9 @@ function rebased(kind: PartKind, passed: unknown, read: unknown, saved: unknown)
   if (!isContainer(kind, saved)) return passed;
   const entriesOf = (value: unknown): Map<unknown, unknown> => {
     if (!isContainer(kind, value)) return new Map();
-    const members =
-      kind === "set" ? (value as unknown[]).map((each) => [each, true] as const) : undefined;
-    return new Map<unknown, unknown>(members ?? Object.entries(value as object));
+    return kind === "set"
+      ? membersById(value as unknown[])
+      : new Map(Object.entries(value as object));
   };
   const wanted = entriesOf(passed);
   const before = entriesOf(read);
@@ -72,5 +73,5 @@ function rebased(kind: PartKind, passed: unknown, read: unknown, saved: unknown)
     if (wanted.has(key)) result.set(key, wanted.get(key));
     else result.delete(key);
   }
-  return kind === "set" ? [...result.keys()] : Object.fromEntries(result);
+  return kind === "set" ? [...result.values()] : Object.fromEntries(result);
 }

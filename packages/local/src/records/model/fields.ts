@@ -20,7 +20,7 @@ import { mergedVersions, parsePartName, type PartKind, type StoredField } from "
 import type { Stored } from "./stored.js";
 import type { Table } from "./table.js";
 
-type Parts = Map<string | number | boolean, readonly RecordVersion[]>;
+type Parts = Map<string, readonly RecordVersion[]>;
 
 /** A version that is in no key. Without a time, it is older than all others. */
 export function unstored(value: unknown): RecordVersion {

@@ -5,6 +5,7 @@
  * | name                       | value                                                       |
  * | -------------------------- | ----------------------------------------------------------- |
  * | `$set["labels","red"]`     | `true`, or `false` to remove a member of the original       |
+ * | `$set["photos",{"file":…}]` | the reference of a file, or `false`                       |
  * | `$fields["details","due"]` | `{ value, was }`; `was` has the original values it replaces |
  *
  * A part of either kind can have the value `"base"`. It says that the original counts for this
@@ -30,14 +31,20 @@ import {
   valueOfVersion,
   withValue,
 } from "@vclock/protocol/internal";
-import { InvalidValueError } from "@vclock/sdk";
+import {
+  checkMembers,
+  idInName,
+  idOfMember,
+  memberOfPart,
+  membersById,
+  partOfMember,
+} from "./set-members.js";
 
 const AS_IN_ORIGINAL = "base";
 const FIRST_PARTS_MAX = 200;
 const FIRST_PART_NAME_MAX = 200;
 
 export type PartKind = "set" | "fields";
-type Member = string | number | boolean;
 /** Latest first. */
 type Versions = readonly RecordVersion[];
 
@@ -48,20 +55,21 @@ export interface StoredField {
   readonly original: Versions;
   /** `undefined` unless it merges, by an option or because it has parts. */
   readonly kind: PartKind | undefined;
-  /** By member, or by nested field. */
-  readonly parts: ReadonlyMap<Member, Versions>;
+  /** By the id of a member, or by the name of a nested field. */
+  readonly parts: ReadonlyMap<string, Versions>;
 }
 
-export function partName(kind: PartKind, field: string, member: Member): string {
-  return `$${kind}${JSON.stringify([field, member])}`;
+export function partName(kind: PartKind, field: string, member: string): string {
+  return `$${kind}[${JSON.stringify(field)},${kind === "set" ? member : JSON.stringify(member)}]`;
 }
 
-export function parsePartName(name: string): [PartKind, string, Member] | undefined {
+export function parsePartName(name: string): [PartKind, string, string] | undefined {
   const [, kind, json] = /^\$(set|fields)(\[.*\])$/s.exec(name) ?? [];
   if (json === undefined) return undefined;
   try {
-    const [field, member] = JSON.parse(json) as unknown[];
-    if (typeof field !== "string" || !isMember(member)) return undefined;
+    const [field, parsed] = JSON.parse(json) as unknown[];
+    const member = kind === "set" ? idInName(parsed) : parsed;
+    if (typeof field !== "string" || typeof member !== "string") return undefined;
     const isCanonical = partName(kind as PartKind, field, member) === name;
     return isCanonical ? [kind as PartKind, field, member] : undefined;
   } catch {
@@ -79,7 +87,7 @@ export function mergedVersions(field: StoredField): Versions {
   if (parts.size === 0 && !isContainer(kind, valueOfVersion(original[0]))) return original;
   const [latest] = byTime([...[...parts.values()].flat(), ...original]) as [RecordVersion];
   const others = original.filter((each) => !isContainer(kind, valueOfVersion(each)));
-  if (kind === "set") return [withValue(latest, membersOf(field)), ...others];
+  if (kind === "set") return [withValue(latest, [...membersOf(field).values()]), ...others];
   const nested = [...nestedVersions(field)];
   const firsts = nested.map(([name, [first]]) => [name, valueOfVersion(first)] as const);
   const shown = patched({}, Object.fromEntries(firsts));
@@ -102,22 +110,20 @@ export function mergedVersions(field: StoredField): Versions {
 }
 
 /** The members of the original come first, and the others in the order in which they were added. */
-function membersOf({ original, parts }: StoredField): unknown[] {
-  const added = [...parts].flatMap(([member, versions]) => {
-    const add = [...versions].reverse().find((each) => valueOfVersion(each) === true);
-    return add ? [withValue(add, member)] : [];
+function membersOf({ original, parts }: StoredField): Map<unknown, unknown> {
+  const adds = [...parts].flatMap(([id, versions]) => {
+    const members = versions.map((each) => withValue(each, memberOfPart(id, valueOfVersion(each))));
+    return members.filter((each) => valueOfVersion(each) !== undefined).slice(-1);
   });
-  const present = new Set(added.map(valueOfVersion));
-  const kept = originalMembers(original).filter(
-    (each) => !hidesOriginal(parts.get(each as Member)) || present.has(each),
+  const added = membersById([...latestFirst(adds)].reverse().map(valueOfVersion));
+  const kept = [...originalMembers(original)].filter(
+    ([id]) => !hidesOriginal(parts.get(id as string)) || added.has(id),
   );
-  return [...new Set([...kept, ...[...latestFirst(added)].reverse().map(valueOfVersion)])];
+  return new Map([...kept, ...added]);
 }
 
-function originalMembers(original: Versions): unknown[] {
-  return original.flatMap(
-    (each) => [valueOfVersion(each)].filter(Array.isArray).flat() as unknown[],
-  );
+function originalMembers(original: Versions): Map<unknown, unknown> {
+  return membersById(original.map(valueOfVersion).filter(Array.isArray).flat());
 }
 
 /**
@@ -148,7 +154,7 @@ function nestedVersions({ original, parts }: StoredField): Map<string, Versions>
     // As with the fields of a record, a removal loses to a concurrent edit.
     return byTime([...ofParts, ...ofOriginal].filter((each) => valueOfVersion(each) !== undefined));
   };
-  const all = new Set([...names, ...Array.from(parts.keys(), String)]);
+  const all = new Set([...names, ...parts.keys()]);
   return new Map([...all].map((name) => [name, versionsOf(name)]));
 }
 
@@ -163,24 +169,19 @@ export function setEdits(
   now: StoredField,
   value: readonly unknown[],
 ): NameEdit[] {
-  const before = new Set(membersOf(seen));
-  const after = new Set(value);
-  const inOriginal = new Set(originalMembers([...seen.original, ...now.original]));
-  const changed = [...new Set([...after, ...before])].filter(
-    (member) => before.has(member) !== after.has(member),
-  );
-  return checkMembers(seen.name, changed).map((member) => {
-    const isStored = after.has(member) || inOriginal.has(member);
-    const values = isStored ? [after.has(member)] : [];
-    return { name: partName("set", seen.name, member), values, replaces: () => true };
+  const before = membersOf(seen);
+  const after = membersById(value);
+  const inOriginal = originalMembers([...seen.original, ...now.original]);
+  const changed = [...after, ...before]
+    .filter(
+      ([id]) => before.has(id) !== after.has(id) || !isSameData(before.get(id), after.get(id)),
+    )
+    .map(([, member]) => member);
+  return Array.from(checkMembers(seen.name, changed).keys(), (id) => {
+    const removal = inOriginal.has(id) ? [false] : [];
+    const values = after.has(id) ? [partOfMember(after.get(id))] : removal;
+    return { name: partName("set", seen.name, id), values, replaces: () => true };
   });
-}
-
-/** @throws {InvalidValueError} */
-export function checkMembers(field: string, members: readonly unknown[]): readonly Member[] {
-  if (members.every(isMember)) return members;
-  const message = `The members of the set ${field} must be strings, numbers or booleans`;
-  throw new InvalidValueError(message, field);
 }
 
 interface NestedChange {
@@ -238,8 +239,11 @@ export function partsOfOriginal(
   original: unknown,
 ): [string, unknown][] {
   if (!isContainer(kind, original)) return [];
-  const members = kind === "set" ? (original as Member[]) : Object.keys(original as object);
-  const names = members.map((member) => partName(kind, field, member));
+  const members =
+    kind === "set"
+      ? new Set((original as unknown[]).flatMap((each) => idOfMember(each) ?? []))
+      : Object.keys(original as object);
+  const names = Array.from(members, (member) => partName(kind, field, member));
   // These must fit into one request, and each name into a key.
   const fitting = names
     .filter(({ length }) => length <= FIRST_PART_NAME_MAX)
@@ -267,18 +271,21 @@ export function foldParts(
 ): { readonly original: unknown; readonly folded: StoredField } {
   const shown = valueOfVersion(mergedVersions(seen)[0]);
   const old = valueOfVersion(seen.original[0]);
-  const at = (container: unknown, member: Member): unknown =>
-    Array.isArray(container)
-      ? container.find((each) => each === member)
-      : own(container, `${member}`);
-  const stays = (member: Member): boolean =>
+  const entriesOf = (container: unknown): Map<unknown, unknown> =>
+    Array.isArray(container) ? membersById(container) : new Map(Object.entries(container ?? {}));
+  const inValue = entriesOf(value);
+  const inShown = entriesOf(shown);
+  const inOld = entriesOf(old);
+  const stays = (member: string): boolean =>
     seen.parts.get(member)?.some((each) => !isBase(each)) === true &&
-    at(value, member) !== undefined &&
-    isSameData(at(value, member), at(shown, member));
+    inValue.get(member) !== undefined &&
+    isSameData(inValue.get(member), inShown.get(member));
   const staying = [...seen.parts.keys()].filter(stays);
   const original = Array.isArray(value)
-    ? value.filter((member: Member) => !stays(member) || at(old, member) !== undefined)
-    : patched(value as Fields, Object.fromEntries(staying.map((name) => [name, at(old, name)])));
+    ? [...inValue]
+        .filter(([id]) => !stays(id as string) || inOld.has(id))
+        .map(([, member]) => member)
+    : patched(value as Fields, Object.fromEntries(staying.map((name) => [name, inOld.get(name)])));
   const parts = new Map([...seen.parts].filter(([member]) => !stays(member)));
   return { original, folded: { ...seen, parts } };
 }
@@ -290,8 +297,4 @@ export function removingParts({ kind, name, parts }: StoredField): NameEdit[] {
     values: [],
     replaces: among(versions.map(valueOfVersion)),
   }));
-}
-
-function isMember(value: unknown): value is Member {
-  return typeof value === "string" || typeof value === "boolean" || Number.isFinite(value);
 }

@@ -25,7 +25,8 @@ import {
   FieldsView,
   isField,
 } from "../model/fields.js";
-import { checkMembers, mergedVersions, partsOfOriginal } from "../model/parts.js";
+import { mergedVersions, partsOfOriginal } from "../model/parts.js";
+import { checkMembers } from "../model/set-members.js";
 import { check, type Checked, type Valid, valid } from "../model/schema.js";
 import { type Table, warn } from "../model/table.js";
 import { hasUnknown, withUnknown } from "../model/unknown.js";
@@ -63,7 +64,7 @@ export async function checkNew(
     if (!isField(field) && field !== "id")
       throw new InvalidValueError(`The field ${field} cannot be stored: "$" is reserved`, field);
     if (table.merge.get(field) === "set" && Array.isArray(value))
-      sets[field] = [...new Set(checkMembers(field, value))];
+      sets[field] = [...checkMembers(field, value).values()];
   }
   const content = patched(stored.patch, { ...sets, id: undefined });
   const shown = valid(await check(table, content)).fields;

@@ -15,7 +15,6 @@ import {
 } from "@vclock/protocol/internal";
 import { originalNames, unstored } from "../model/fields.js";
 import {
-  checkMembers,
   foldParts,
   isContainer,
   mergedVersions,
@@ -26,6 +25,7 @@ import {
   setEdits,
   type StoredField,
 } from "../model/parts.js";
+import { checkMembers } from "../model/set-members.js";
 import type { Table } from "../model/table.js";
 import { isSame } from "../model/values.js";
 
