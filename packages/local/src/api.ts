@@ -15,6 +15,7 @@ import type {
 import type { Progress } from "./device/network/io.js";
 import type { PrefixState } from "./device/prefixes.js";
 import type { Failure } from "./device/state.js";
+import type { Unsaved } from "./rules/unsaved.js";
 import type { DeviceStorage } from "./storage/storage.js";
 
 type Shared = "cluster" | "tls" | "resolver" | "schema" | "omitUndefined" | "valueBytesMax";
@@ -86,7 +87,12 @@ export interface LocalWritten {
 export interface LocalStatus {
   /** Whether the copy has caught up with a server, and follows it. See `progress` until then. */
   readonly online: boolean;
-  /** How many changes are waiting for the servers. */
+  /**
+   * The user's work that only this device has, from all tabs, files included. It is absent when
+   * everything is saved, which is exactly when `destroy` needs no `force`.
+   */
+  readonly unsaved?: Unsaved | undefined;
+  /** How many changes are waiting for the servers, without files. */
   readonly pending: number;
   /** How many changes `rejected()` lists. */
   readonly rejected: number;
@@ -268,7 +274,8 @@ export interface Local {
    * Resolves when no change is pending, and the copy has everything that servers acknowledged at
    * `quorum` before the call. It makes the device try at once, and then waits for as long as it is
    * offline. It rejects if a prefix of `openLocal` is denied or too large. A followed prefix that
-   * was too large is tried again.
+   * was too large is tried again. It does not wait for files: `status.unsaved` says whether
+   * everything is saved.
    */
   synced(options?: { readonly signal?: AbortSignal | undefined }): Promise<void>;
   /** Pending changes stay in the storage. */
@@ -276,8 +283,8 @@ export interface Local {
   /**
    * Removes the copy from the device, and closes it in all tabs, as for a sign-out.
    *
-   * @throws {BadRequestError} with the detail `changes-pending`, if that would lose pending or
-   *   rejected changes or files, or lost versions of the user, unless `force` is set
+   * @throws {BadRequestError} with the detail `changes-pending`, if the status has `unsaved` work,
+   *   unless `force` is set
    */
   destroy(options?: { readonly force?: boolean | undefined }): Promise<void>;
 }

@@ -43,7 +43,7 @@ import { attachFoundation } from "./foundation/lookup.js";
 import { checkWithin } from "./foundation/writer.js";
 import { lostVersions, pendingChange, rejectedChange } from "./query/set-aside.js";
 import { resend, startOver } from "./rules/lost.js";
-import { countUnsaved } from "./rules/unsaved.js";
+import { findUnsaved } from "./rules/unsaved.js";
 import { randomId } from "./storage/database.js";
 import { Engine } from "./sync/engine.js";
 import { PendingChanges } from "./sync/pending.js";
@@ -314,8 +314,9 @@ export class LocalCopy implements Local {
   async destroy(options: { readonly force?: boolean | undefined } = {}): Promise<void> {
     checkOptions(options, "force");
     await this.#foundation.lastStep((delta) => {
-      const count = options.force === true ? 0 : countUnsaved(delta);
-      if (count === 0) return destroy(delta, randomId());
+      const unsaved = findUnsaved(delta, this.#engine.monitor.tabWork);
+      if (unsaved === undefined || options.force === true) return destroy(delta, randomId());
+      const count = unsaved.waiting + unsaved.failed;
       const hint =
         "Wait for synced() and files.synced(), and check lost() and rejected(). Or pass { force: true }.";
       throw new BadRequestError(`Only this copy has ${count} of the user's changes`, {

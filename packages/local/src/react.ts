@@ -118,7 +118,7 @@ export function usePrefix<T = Data>(
   return shown?.local === local && shown?.prefix === prefix ? shown.entries : undefined;
 }
 
-/** Whether the copy is online, how many changes wait, when it last synced, and who its user is. */
+/** Whether the copy is online, what is unsaved, when it last synced, and who its user is. */
 export function useStatus(local: Local | undefined): LocalStatus {
   const subscribe = useCallback(
     (changed: () => void) => local?.onEvent(changed) ?? (() => {}),

@@ -169,6 +169,8 @@ export class State {
   readonly edited: Set<string> = new Set();
   /** Those of them that decide who may do what. */
   readonly editedAccessKeys: Set<string> = new Set();
+  /** Those of them with lost versions, or with changes that write an earlier value again. */
+  readonly recovering: Set<string> = new Set();
   /** The changes of the outbox that are in no push, and the others, by their serials. */
   readonly unsent: Map<number, Change> = new Map();
   readonly sent: Map<number, Change> = new Map();
@@ -213,6 +215,7 @@ export class State {
       }
       this.rejectedCount -= rejected.length;
       this.editedAccessKeys.delete(key);
+      this.recovering.delete(key);
     }
     for (const [key, row] of rows) {
       for (const change of row.changes) {
@@ -223,6 +226,7 @@ export class State {
       }
       this.rejectedCount += row.rejected.length;
       if (isEdited(row)) this.edited.add(key);
+      if (row.lost.length > 0 || row.changes.some(isLibraryWriteBack)) this.recovering.add(key);
       if (isEdited(row) && this.rules.classifyKey(key).isAccessKey) this.editedAccessKeys.add(key);
       this.rows.set(key, isEdited(row) || row.versions.length > 0 ? row : NO_ROW);
     }

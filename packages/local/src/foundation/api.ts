@@ -39,6 +39,8 @@ export interface Foundation extends Transactional {
    * @returns removes the job
    */
   beforeClose(job: () => Promise<void>): () => void;
+  /** Whether a layer has edits that the device could not store. They count as unsaved. */
+  setUnstored(layer: object, hasEdits: boolean): void;
   /** The values that a key shows now, without the app's schema. */
   peek(key: string): readonly ShownVersion[];
   /** The pending changes of a key that no majority has confirmed yet, oldest first. */

@@ -101,6 +101,14 @@ export class DeviceFoundation implements Foundation {
     return () => void this.#closingJobs.delete(job);
   }
 
+  setUnstored(layer: object, hasEdits: boolean): void {
+    const { monitor, state, prefixes } = this.engine;
+    if (monitor.unstored.has(layer) === hasEdits) return;
+    if (hasEdits) monitor.unstored.add(layer);
+    else monitor.unstored.delete(layer);
+    monitor.update(state, prefixes);
+  }
+
   async close(): Promise<void> {
     if (this.#closingJobs.size > 0) await Promise.all([...this.#closingJobs].map((job) => job()));
     await this.drained();

@@ -1,4 +1,5 @@
 /** What the app is told about the work that only this device has. @see SPEC.md D-7, D-14 */
+import { liveJobs } from "../device/files/failed.js";
 import { originalsOf } from "../device/outbox/merged.js";
 import { bySerial, type Change, type StateChanges } from "../device/state.js";
 import { listLost } from "./lost.js";
@@ -11,9 +12,49 @@ export function listPending(delta: StateChanges): Change[] {
   return changes.filter((change) => !change.isCleanup && !isCopy(change)).sort(bySerial);
 }
 
-/** How many changes, versions and files of the user exist only on this device. */
-export function countUnsaved(delta: StateChanges): number {
+/** The user's work that the servers do not have. */
+export interface Unsaved {
+  /** How many changes and files the device will send by itself. */
+  readonly waiting: number;
+  /**
+   * How many need a decision or another attempt: rejected changes, failed files, the user's lost
+   * versions, and texts of this tab whose last edits the device could not store.
+   */
+  readonly failed: number;
+  /** Whether some of the waiting ones do not fit into the user's quota. */
+  readonly isAtQuota: boolean;
+}
+
+/** What only a tab knows. */
+export interface TabWork {
+  /** How many layers have edits that are only in memory. */
+  readonly unstored: number;
+  readonly isOutboxAtQuota: boolean;
+}
+
+/** `undefined` if the servers have all of the user's work. */
+export function findUnsaved(delta: StateChanges, tab: TabWork): Unsaved | undefined {
+  const { pending, refused } = countChanges(delta);
+  const jobs = liveJobs(delta);
+  const waiting = pending + jobs.length;
+  const failed = refused + delta.meta.files.length - jobs.length + tab.unstored;
+  if (waiting + failed === 0) return undefined;
+  const isAtQuota =
+    (pending > 0 && tab.isOutboxAtQuota) || jobs.some(({ error }) => error?.detail === "quota");
+  return { waiting, failed, isAtQuota };
+}
+
+/** @returns `refused` has the rejected changes, and the user's lost versions */
+function countChanges(delta: StateChanges): { pending: number; refused: number } {
+  const { pendingCount, rejectedCount, recovering } = delta.base;
+  // The status asks after each step, which must not cost as much as the outbox is long.
+  if (delta.rows.size === 0 && recovering.size === 0)
+    return { pending: pendingCount, refused: rejectedCount };
+  const rows = Array.from(delta.editedKeys(), (key) => delta.row(key));
+  // The rescue of another user's record is not this user's work.
+  const pending = rows
+    .flatMap(({ changes }) => changes.filter((each) => !isWrittenBackBy(each, "bystander")))
+    .reduce((sum, { merged }) => sum + 1 + (merged?.others.length ?? 0), 0);
   const lost = listLost(delta).filter(({ isOwn }) => isOwn);
-  const changes = delta.list("changes").filter((each) => !isWrittenBackBy(each, "bystander"));
-  return [changes, delta.list("rejected"), lost, delta.meta.files].flat().length;
+  return { pending, refused: rows.flatMap(({ rejected }) => rejected).length + lost.length };
 }

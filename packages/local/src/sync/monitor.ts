@@ -10,8 +10,9 @@ import { findFirstHold } from "../device/outbox/holds.js";
 import type { Meta } from "../device/meta.js";
 import { ANONYMOUS } from "../device/owner.js";
 import { explainSetAside, type PrefixState, classifyPrefix } from "../device/prefixes.js";
-import type { Failure, Row, State } from "../device/state.js";
+import { type Failure, type Row, type State, StateChanges } from "../device/state.js";
 import { rejectedChange } from "../query/set-aside.js";
+import { findUnsaved, type TabWork } from "../rules/unsaved.js";
 
 export const OFFLINE: SyncStatus = { online: false, error: undefined, progress: undefined };
 
@@ -28,6 +29,8 @@ export class Monitor {
     syncedAt: undefined,
   };
   prefixes: ReadonlyMap<string, PrefixState> = new Map();
+  /** The layers of this tab that have edits which the device could not store. */
+  readonly unstored: Set<object> = new Set();
   #syncStatus = OFFLINE;
   readonly #lasting = new Map<LocalEvent["type"], LocalEvent>();
   #meta: Meta | undefined;
@@ -36,6 +39,11 @@ export class Monitor {
 
   get hasOlderServer(): boolean {
     return this.#syncStatus.hasOlderServer === true;
+  }
+
+  get tabWork(): TabWork {
+    const isOutboxAtQuota = this.#syncStatus.error?.detail === "quota";
+    return { unstored: this.unstored.size, isOutboxAtQuota };
   }
 
   /** @returns removes the listener */
@@ -81,12 +89,14 @@ export class Monitor {
         prefixes.filter((each) => !meta.followed.includes(each)),
       );
     const { user = ANONYMOUS } = meta.owner;
+    const unsaved = findUnsaved(new StateChanges(state), this.tabWork);
     const status = {
       online,
       error,
       pending,
       rejected,
       syncedAt,
+      ...(unsaved && { unsaved }),
       ...(progress && { progress }),
       ...(user !== ANONYMOUS && { user }),
     };

@@ -118,6 +118,8 @@ class Provider implements DocProvider {
     this.#saver = new Saver(foundation, prefix, {
       stored: (error) => {
         this.#storeError = error;
+        // After the document has closed, no later write could clear this.
+        foundation.setUnstored(this, error !== undefined && this.#stops.length > 0);
         this.#report();
       },
       outcome: (outcome) => this.#tookOutcome(outcome),
@@ -142,6 +144,7 @@ class Provider implements DocProvider {
       onPromotion(foundation, prefix, () => this.#saveHeld()),
       local.onEvent((event) => this.#heard(event)),
       () => this.#leaveWork(),
+      () => foundation.setUnstored(this, false),
       () => this.#feed.stop(),
       () => this.#compactor.stop(),
       () => this.#synced.clear(),

@@ -4,7 +4,9 @@ import type { StateChanges } from "../state.js";
 
 /** The uploads that must not be sent, because an earlier change of the members was rejected. */
 export function barredUploads(delta: StateChanges): Set<FileJob> {
-  const rejected = new Set(delta.list("rejected").map(({ serial }) => serial));
+  // Listing the rejected changes costs as much as the outbox is long.
+  const isNeeded = delta.meta.files.some(({ after }) => after.length > 0);
+  const rejected = new Set(isNeeded ? delta.list("rejected").map(({ serial }) => serial) : []);
   const barred = delta.meta.files.filter(
     ({ type, isBarred, after }) =>
       type === "upload" && (isBarred || after.some((serial) => rejected.has(serial))),

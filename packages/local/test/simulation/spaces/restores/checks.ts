@@ -1,6 +1,6 @@
 /** What must hold after a restore: while the admins are away, and when they have decided. */
 import { resend } from "../../../../src/rules/lost.js";
-import { countUnsaved } from "../../../../src/rules/unsaved.js";
+import { findUnsaved } from "../../../../src/rules/unsaved.js";
 import { listLostRoles, type LostRole } from "../../../../src/rules/spaces/review.js";
 import { discard } from "../../../../src/device/outbox/discard.js";
 import { StateChanges } from "../../../../src/device/state.js";
@@ -71,7 +71,7 @@ export async function checkEnd(team: Team): Promise<void> {
   for (const member of members) {
     checkNotRejected(member);
     for (const key of member.written) if ((await versionsAt(key)).length === 0) fail("lost", key);
-    if (countUnsaved(new StateChanges(member.engine.state)) > 0)
+    if (findUnsaved(new StateChanges(member.engine.state), member.engine.monitor.tabWork))
       fail("progress", `${member.user} cannot sign out`);
   }
 }
