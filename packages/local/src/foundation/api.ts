@@ -85,6 +85,11 @@ export interface Foundation extends Transactional {
   discardedKeys(): readonly string[];
   /** Whether these writes are few and small enough to be atomic. */
   fitsOneRequest(writes: readonly Write[]): boolean;
+  /**
+   * Fails as a write of so many keys would now, so that a layer need not prepare them first.
+   * @throws {StoreFullError}
+   */
+  checkRoom(keys: number, areDeletes: boolean): void;
   /** Ends the backoff after a failure, so that the device tries to sync at once. */
   retry(): void;
   /** The device's own clock, which can jump, and a monotonic one, which a suspend may stop. */

@@ -204,6 +204,10 @@ export class DeviceFoundation implements Foundation {
     return fitsOneRequest(writes.map(changeOf), this.engine.options.valueBytesMax);
   }
 
+  checkRoom(keys: number, areDeletes: boolean): void {
+    this.#writer.checkRoom(keys, areDeletes);
+  }
+
   retry(): void {
     this.engine.retry();
   }

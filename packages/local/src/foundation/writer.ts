@@ -7,7 +7,7 @@ import type { LocalWriteOptions, LocalWritten } from "../api.js";
 import { failureOf } from "../device/failure.js";
 import type { Meta } from "../device/meta.js";
 import { type Asked, type Call, Calls } from "../device/outbox/calls.js";
-import { checkEdits } from "../device/outbox/check.js";
+import { checkEdits, checkGroupSize, checkRoom } from "../device/outbox/check.js";
 import { Tracker } from "../device/outbox/tracking.js";
 import type { StateChanges, Edit } from "../device/state.js";
 import { encodeValue } from "../device/view.js";
@@ -42,6 +42,7 @@ export class Writer {
     groups: Sequence,
     options: WriteOptions = {},
   ): Promise<readonly LocalWritten[]> {
+    for (const { length } of groups) checkGroupSize(length);
     const writes = groups.flat();
     const { isInternal = false, onOutcome, signal } = options;
     const usesReserve = options.usesReserve ?? writes.every(([, value]) => value === remove);
@@ -78,6 +79,14 @@ export class Writer {
     await this.#store(turn, [calls], [], "edit");
   }
 
+  checkRoom(keys: number, areDeletes: boolean): void {
+    try {
+      checkRoom(this.#engine.state, keys, areDeletes);
+    } catch (error) {
+      throw this.#reported(error);
+    }
+  }
+
   /** Runs a step of the state machine, after those of earlier transactions. */
   async step<R>(turn: Turn, step: (delta: StateChanges) => R, kind: StepKind): Promise<R> {
     await turn.ready;
@@ -109,11 +118,15 @@ export class Writer {
     encodings: readonly Promise<void>[],
     kind: StepKind,
   ): Promise<Applied> {
-    const { database, monitor, options } = this.#engine;
+    const { database, options } = this.#engine;
     const calls = groups.flat();
     const check = (delta: StateChanges, edits: readonly Edit[]): void =>
       checkEdits(delta, edits, options.valueBytesMax);
     const apply = (delta: StateChanges): Applied => {
+      const areDeletes = calls.every(
+        ({ edit, value }) => edit.isExpendable === true || (value ?? edit.amount) === undefined,
+      );
+      checkRoom(delta.base, calls.length, areDeletes);
       // A step that fails must change nothing, so no group may fail after the first is added.
       for (const group of groups.slice(1))
         check(
@@ -133,10 +146,14 @@ export class Writer {
       await turn.atFront;
       await database.idle;
       this.#calls.end(calls, false);
-      if (error instanceof StoreFullError)
-        monitor.emit({ type: "storage-full", error: failureOf(error) });
-      throw error;
+      throw this.#reported(error);
     }
+  }
+
+  #reported(error: unknown): unknown {
+    if (error instanceof StoreFullError)
+      this.#engine.monitor.emit({ type: "storage-full", error: failureOf(error) });
+    return error;
   }
 }
 

@@ -216,9 +216,9 @@ export interface Collection<T, Input = T> {
   /** @throws {InvalidValueError | RecordExistsError} */
   insert(fields: Input & { readonly id?: string | undefined }): Promise<StoredRecord<T>>;
   /**
-   * Checks all records, and then stores them. Unlike a transaction, it takes any number, and other
-   * users can see some before the rest.
-   * @throws {InvalidValueError | RecordExistsError}
+   * Checks all records, and then stores them. Unlike a transaction, it takes as many as can wait
+   * for the servers, and other users can see some before the rest.
+   * @throws {InvalidValueError | RecordExistsError | StoreFullError}
    */
   insertMany(
     records: Iterable<Input & { readonly id?: string | undefined }>,
@@ -317,6 +317,12 @@ export interface RecordTransaction {
   delete<T, Input>(
     collection: Collection<T, Input>,
     record: NoInfer<StoredRecord<T>> | string,
+  ): void;
+  /** `forever` skips the trash. An admin needs it for the record of another author. */
+  delete<T, Input>(
+    collection: Collection<T, Input>,
+    record: NoInfer<StoredRecord<T>> | string,
+    options: { readonly forever?: boolean | undefined } | undefined,
   ): void;
 }
 

@@ -82,8 +82,8 @@ export async function transact<R>(build: (transaction: RecordTransaction) => R):
     },
     update: (records, record, fields) =>
       void changes.push(inferUpdate(of(records), record, fields)),
-    delete: (records, record) =>
-      void changes.push(remove(of(records), resolveTarget(record), false)),
+    delete: (records: object, record: Target, options?: DeleteOptions) =>
+      void changes.push(deleteChange(of(records), record, options)),
   });
   if (result instanceof Promise) {
     const hint = "Read the records first, and then call transact.";
@@ -91,6 +91,13 @@ export async function transact<R>(build: (transaction: RecordTransaction) => R):
   }
   await apply(changes);
   return result;
+}
+
+type DeleteOptions = { readonly forever?: boolean | undefined };
+
+function deleteChange(table: Table, record: Target, options: DeleteOptions = {}): Change {
+  checkOptions(options, "forever");
+  return remove(table, resolveTarget(record), options.forever === true);
 }
 
 export class Records {
@@ -177,9 +184,8 @@ export class Records {
     await apply([resolve(this.table, resolveTarget(record), fields)]);
   }
 
-  async delete(record: Target, options: { readonly forever?: boolean } = {}): Promise<void> {
-    checkOptions(options, "forever");
-    await apply([remove(this.table, resolveTarget(record), options.forever === true)]);
+  async delete(record: Target, options?: DeleteOptions): Promise<void> {
+    await apply([deleteChange(this.table, record, options)]);
   }
 
   async restore(record: Target): Promise<void> {

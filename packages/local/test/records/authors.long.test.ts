@@ -193,6 +193,75 @@ it("an admin also deletes the edits that she has not seen, and records without a
   expect(await ann.troubles()).toEqual([]);
 });
 
+describe("a transaction that deletes a finding with the comments of others", () => {
+  const findingsOf = (store: Local) => collection(store, `${SPACE}findings/`, { schema });
+  const deleteAll = async (store: Local, options?: { forever: boolean }) => {
+    const comments = await all(commentsOf(store).list());
+    await transact((tx) => {
+      tx.delete(findingsOf(store), "crack");
+      for (const comment of comments) tx.delete(commentsOf(store), comment, options);
+    });
+  };
+  async function startFinding() {
+    const team = await startTeam();
+    const [ann, bob, cy] = await Promise.all(["ann", "bob", "cy"].map(team.device));
+    await findingsOf(ann.local).insert({ id: "crack", text: "A crack" });
+    for (const each of [ann, bob, cy]) await each.comments.insert({ text: "Seen" });
+    for (const each of [ann, bob, cy, ann, bob]) await each.sync();
+    return { ...team, ann, bob, cy };
+  }
+
+  it.each(["device", "client", "backend"])("works on an admin's %s", async (by) => {
+    const { ann, bob, client, backend } = await startFinding();
+    const store = by === "device" ? ann.local : by === "client" ? await client("ann") : backend;
+    await deleteAll(store as Local, { forever: true });
+    await ann.sync().then(bob.sync);
+    expect(await all(bob.local.entries(PREFIX))).toEqual([]);
+    const trash = await all(findingsOf(bob.local).list({ deleted: true }));
+    expect(trash).toMatchObject([{ id: "crack" }]);
+    expect([...(await ann.troubles()), ...(await bob.troubles())]).toEqual([]);
+  });
+
+  it("changes nothing without forever, with a misspelt option, or for a writer", async () => {
+    const { ann, cy } = await startFinding();
+    await expect(deleteAll(ann.local)).rejects.toThrow(NotAllowedError);
+    const misspelt = deleteAll(ann.local, { forEver: true } as never);
+    await expect(misspelt).rejects.toMatchObject({ code: "VC_INVALID_OPTION" });
+    await deleteAll(cy.local, { forever: true });
+    await cy.sync().then(ann.sync);
+    expect((await cy.local.rejected())[0]?.error.message).toContain('the rule "comments/"');
+    for (const { local, comments } of [ann, cy]) {
+      expect(await findingsOf(local).get("crack")).toBeDefined();
+      expect(await all(comments.list())).toHaveLength(3);
+    }
+  });
+
+  it("leaves a comment that its author has edited offline", async () => {
+    const { ann, bob } = await startFinding();
+    await bob.goOffline();
+    const [own] = await all(bob.comments.list({ where: (it) => it.$author === "app:bob" }));
+    await bob.comments.update(own, { text: "Worse" });
+    await deleteAll(ann.local, { forever: true });
+    for (const each of [ann, bob, bob, ann, ann]) await each.sync();
+    expect(await all(ann.comments.list())).toMatchObject([{ text: "Worse", isPinned: false }]);
+    expect([...(await ann.troubles()), ...(await bob.troubles())]).toEqual([]);
+  });
+
+  it("skips the trash if one update has no room for it", async () => {
+    const { ann } = await startFinding();
+    const [half, other] = ["x".repeat(700_000), "y".repeat(700_000)];
+    await findingsOf(ann.local).update("crack", { text: half });
+    await findingsOf(ann.local).insert({ id: "leak", text: other });
+    const [foreign] = await all(ann.comments.list({ where: (it) => it.$author === "app:bob" }));
+    await transact((tx) => {
+      for (const id of ["crack", "leak"]) tx.delete(findingsOf(ann.local), id);
+      tx.delete(ann.comments, foreign, { forever: true });
+    });
+    expect(await ann.comments.get(foreign.id)).toBeUndefined();
+    expect(await all(ann.local.entries(`${SPACE}findings/`))).toEqual([]);
+  });
+});
+
 it("purges only the user's own records, and gives a reader one record for a name", async () => {
   const { device } = await startTeam();
   const [bob, cy, dee] = [await device("bob"), await device("cy"), await device("dee")];

@@ -20,22 +20,43 @@ export function checkEdits(
   edits: readonly Edit[],
   valueBytesMax: number,
 ): void {
-  if (edits.length > PUSH_CHANGES_MAX)
-    throw new TooLargeError(`${edits.length} keys in one call; at most ${PUSH_CHANGES_MAX}`);
+  checkGroupSize(edits.length);
   checkDistinct(edits.map(({ key }) => key));
   const excess = findSizeError(bytesOf(edits), valueBytesMax);
   if (excess !== undefined) throw excess;
   const frees = edits.every(({ value, amount }) => (value ?? amount) === undefined);
-  // Deletes have a higher limit, so that they can replace pending changes.
-  if (delta.base.pendingCount + delta.base.rejectedCount >= (frees ? 2 : 1) * OUTBOX_MAX) {
-    const hint = "Wait until they are synced, or discard the rejected ones.";
-    throw new StoreFullError(`${OUTBOX_MAX} changes are waiting`, { detail: "device-full", hint });
-  }
+  checkRoom(delta.base, 1, frees);
   for (const { key, amount, atMs } of edits) {
     const versions = amount === undefined ? [] : versionsOf(delta.meta, delta.row(key), atMs);
     if (versions.length > 0 && versions.every(({ value }) => readInteger(value) === undefined))
       throw notCounter(key);
   }
+}
+
+/** @throws {TooLargeError} unless so many keys can be one atomic group */
+export function checkGroupSize(keys: number): void {
+  if (keys > PUSH_CHANGES_MAX)
+    throw new TooLargeError(`${keys} keys in one call; at most ${PUSH_CHANGES_MAX}`);
+}
+
+/**
+ * @param areDeletes deletes have a higher limit, so that they can replace pending changes
+ * @throws {StoreFullError} unless the outbox has room for so many more keys
+ */
+export function checkRoom(state: StateChanges["base"], keys: number, areDeletes: boolean): void {
+  const room = (areDeletes ? 2 : 1) * OUTBOX_MAX - state.pendingCount - state.rejectedCount;
+  if (keys <= room) return;
+  const [message, hint] =
+    room > 0
+      ? [
+          `The call changes at least ${keys} keys, but only ${room} more can wait for the servers`,
+          "Split it, and await local.synced() between the parts.",
+        ]
+      : [
+          `${OUTBOX_MAX} changes are waiting`,
+          "Wait until they are synced, or discard the rejected ones.",
+        ];
+  throw new StoreFullError(message, { detail: "device-full", hint });
 }
 
 /**

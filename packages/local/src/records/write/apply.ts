@@ -23,6 +23,8 @@ export interface Change {
   readonly isNew?: boolean;
   /** Whether it sets no key, so that an admin can make it in another user's record. */
   readonly onlyRemoves?: boolean;
+  /** How many keys it sets at least, if that is known without a plan. */
+  readonly keysMin?: number;
   /** Runs after the earlier changes of the same record. */
   plan(now: Stored, table: Table, transaction: Transaction): Promise<Plan> | Plan;
 }
@@ -39,14 +41,26 @@ export interface Plan {
 
 type Store = (transaction: Transaction, plans: readonly Plan[]) => Promise<void>;
 
+/** The plans of a call so far. */
+interface Tally {
+  /** How many are made, and how many of those write something. */
+  plans: number;
+  writing: number;
+  keys: number;
+  areDeletes: boolean;
+}
+
+/** Throws once it is certain that a call is too large, so that the rest need not be planned. */
+type CheckSize = (changes: readonly Change[], tally: Tally) => void;
+
 /** Applies changes as one atomic update. */
 export function apply(changes: readonly Change[]): Promise<void> {
-  return run(changes, storeTogether);
+  return run(changes, checkOneUpdate, storeTogether);
 }
 
 /** As one atomic update if they fit into one, and otherwise like {@link applySeparately}. */
 export function applyBatch(changes: readonly Change[]): Promise<void> {
-  return run(changes, async (transaction, plans) => {
+  return run(changes, checkOutbox, async (transaction, plans) => {
     const writes = plans.flatMap((plan) => plan.writes[0] ?? []);
     const fits = changes[0]?.table.foundation?.fitsOneRequest(writes.map(toWrite));
     await (fits ? storeTogether : storeEach)(transaction, plans);
@@ -55,14 +69,16 @@ export function applyBatch(changes: readonly Change[]): Promise<void> {
 
 /** Checks all changes, and then applies each as an atomic update of its own. */
 export function applySeparately(changes: readonly Change[]): Promise<void> {
-  return run(changes, storeEach);
+  return run(changes, checkOutbox, storeEach);
 }
 
-async function run(changes: readonly Change[], store: Store): Promise<void> {
+async function run(changes: readonly Change[], checkSize: CheckSize, store: Store): Promise<void> {
   const [first] = changes;
   if (first === undefined) return;
   if (changes.some(({ table }) => table.store !== first.table.store))
     throw new InvalidOptionError("The collections of a transaction must share a copy or a client");
+  const keysMin = changes.reduce((sum, change) => sum + (change.keysMin ?? 0), 0);
+  checkSize(changes, { plans: 0, writing: 0, keys: keysMin, areDeletes: false });
   const heads = changes.map(({ table, id }) => headKey(table.prefix, checkId(id)));
   if (new Set(heads).size < heads.length)
     throw new InvalidOptionError("One call can change each record only once");
@@ -81,8 +97,13 @@ async function run(changes: readonly Change[], store: Store): Promise<void> {
       return { now, plan: await change.plan(now, tableInTransaction, transaction) };
     };
     const prepared: { now: Stored; plan: Plan }[] = [];
-    for (let at = 0; at < changes.length; at += PARALLEL_MAX)
-      prepared.push(...(await Promise.all(changes.slice(at, at + PARALLEL_MAX).map(prepare))));
+    const tally = { plans: 0, writing: 0, keys: 0, areDeletes: true };
+    for (let at = 0; at < changes.length; at += PARALLEL_MAX) {
+      const some = await Promise.all(changes.slice(at, at + PARALLEL_MAX).map(prepare));
+      prepared.push(...some);
+      for (const { plan } of some) count(tally, plan);
+      checkSize(changes, tally);
+    }
     await store(
       transaction,
       prepared.map(({ plan }) => plan),
@@ -97,6 +118,25 @@ async function run(changes: readonly Change[], store: Store): Promise<void> {
     await Promise.all(rescues);
   };
   return first.table.store.transact(body, heads);
+}
+
+function count(tally: Tally, plan: Plan): void {
+  const keys = plan.writes.reduce((sum, { length }) => sum + length, 0);
+  tally.plans++;
+  if (keys === 0) return;
+  tally.writing++;
+  tally.keys += keys;
+  tally.areDeletes &&= areDeletes([plan]);
+}
+
+/** It counts records, not keys: the keys of a large record can travel in later groups. */
+function checkOneUpdate({ length }: readonly Change[], { plans, writing, keys }: Tally): void {
+  if (writing > KEYS_MAX) throw tooMany(length, (keys * length) / plans);
+}
+
+/** A client has no outbox, and so no limit. */
+function checkOutbox([first]: readonly Change[], tally: Tally): void {
+  if (tally.keys > 0) first?.table.foundation?.checkRoom(tally.keys, tally.areDeletes);
 }
 
 /**

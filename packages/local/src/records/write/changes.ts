@@ -39,7 +39,7 @@ export function remove(table: Table, target: EditTarget, isForever: boolean): Ch
  */
 function removeForeign(table: Table, id: string): Change {
   const plan = (now: Stored): Plan => ({
-    writes: planDelete(now, seenIn(now), table.undoMs, false),
+    ...keepingNothing(planDelete(now, seenIn(now), table.undoMs, false)),
     done: () => noteDelete(table, id),
   });
   return { table, id, onlyRemoves: true, plan };
@@ -47,9 +47,10 @@ function removeForeign(table: Table, id: string): Change {
 
 /** Removes the content of a deleted record, unless it was restored or edited meanwhile. */
 export function purge(table: Table, id: string): Change {
-  const plan = (now: Stored): Plan => ({
-    writes: now.state === "deleted" ? planDelete(now, seenIn(now), table.undoMs, false) : [],
-  });
+  const plan = (now: Stored): Plan =>
+    keepingNothing(
+      now.state === "deleted" ? planDelete(now, seenIn(now), table.undoMs, false) : [],
+    );
   return { table, id, onlyRemoves: true, plan };
 }
 
@@ -77,6 +78,11 @@ export function restore(table: Table, { id, record }: EditTarget): Change {
     return { writes: isAsBefore ? [] : planUndo(withLayout(now), Date.now()), done };
   };
   return { table, id, plan };
+}
+
+/** It counts as a delete, so the others of its transaction can still give up their undo. */
+function keepingNothing(writes: Plan["writes"]): Plan {
+  return { writes, withoutUndo: () => writes };
 }
 
 function seenIn({ versions, heads }: Stored): Seen {

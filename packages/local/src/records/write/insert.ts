@@ -51,7 +51,8 @@ export function insert(table: Table, given: object, inserted?: (made: AnyRecord)
     inserted?.(base.attachTo({ id, ...shown, ...authorField(table, id) }));
     return { writes: planInsert(now, stored, isOneKey), done: () => noteSave(table, id) };
   };
-  return { table, id, isNew, plan };
+  const values = Object.values(fields).filter((value) => value !== undefined);
+  return { table, id, isNew, keysMin: table.oneKey ? 1 : 1 + values.length, plan };
 }
 
 /**
