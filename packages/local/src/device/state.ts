@@ -203,6 +203,13 @@ export class State {
     return this.rows.get(key);
   }
 
+  /** Whether it has any version from the servers under a prefix. */
+  hasVersions(prefix: string): boolean {
+    for (const [, { versions }] of this.rows.range({ prefix }))
+      if (versions.length > 0) return true;
+    return false;
+  }
+
   apply({ meta, rows }: Patch): void {
     this.meta = meta;
     // Only edited rows are in the index. Reading the others would decode their pages.

@@ -47,6 +47,8 @@ export interface Foundation extends Transactional {
   unconfirmed(key: string): readonly UnconfirmedChange[];
   /** Whether the copy has any version from the servers under a prefix. */
   hasCopied(prefix: string): boolean;
+  /** Says that the user waits for this key or prefix. If it is still loading, it goes first. */
+  prefer(key: string): void;
   /** Like the copy's `synced`, but prefixes that are too large stay set aside. */
   synced(signal: AbortSignal | undefined): Promise<void>;
   /**

@@ -147,9 +147,11 @@ export class DeviceFoundation implements Foundation {
   }
 
   hasCopied(prefix: string): boolean {
-    for (const [, { versions }] of this.engine.state.rows.range({ prefix }))
-      if (versions.length > 0) return true;
-    return false;
+    return this.engine.state.hasVersions(prefix);
+  }
+
+  prefer(key: string): void {
+    this.engine.prefer(key);
   }
 
   watch(prefix: string, listener: (keys: readonly string[]) => void): () => void {

@@ -17,7 +17,7 @@ import type { Effects, Input, MachineConfig, SyncStatus } from "../device/networ
 import { Machine } from "../device/machine/machine.js";
 import { union } from "../device/meta.js";
 import { moveChanges, type Moves } from "../rules/guest.js";
-import { isLeaseDue, lease } from "../device/prefixes.js";
+import { isLeaseDue, lease, PREFIXES_MAX } from "../device/prefixes.js";
 import type { StateChanges, Failure, Row, State } from "../device/state.js";
 import { Database, randomId, type StepKind } from "../storage/database.js";
 import { indexedDbStorage, resultOf } from "../storage/indexed-db.js";
@@ -73,6 +73,9 @@ export class Engine {
     | { node: State["meta"]["node"]; readonly serial: number; readonly atMs: number }
     | undefined;
   #isLeasing = false;
+  /** The prefixes that a tab has read while they were loading, the latest first. */
+  #preferred: readonly string[] = [];
+  #isPreferring = false;
   /** The node id of the copy that another tab has destroyed. */
   #destroyedNode: string | undefined;
 
@@ -160,6 +163,15 @@ export class Engine {
     this.channel?.retry();
   }
 
+  /** Lets the loading prefix of a key go first, in whichever tab syncs. */
+  prefer(key: string): void {
+    for (const [prefix, state] of this.monitor.prefixes) {
+      if (state !== "loading" || !key.startsWith(prefix) || prefix === this.#preferred[0]) continue;
+      this.#tabs?.prefer(prefix);
+      this.#prefer(prefix);
+    }
+  }
+
   /** Changes that wait at the quota may fit now, so they need not wait out the backoff. */
   madeRoom(): void {
     if (this.monitor.status.error?.detail === "quota") this.retry();
@@ -206,6 +218,17 @@ export class Engine {
     });
   }
 
+  #prefer(prefix: string): void {
+    this.#preferred = union([prefix], this.#preferred).slice(0, PREFIXES_MAX);
+    // A screen makes its reads in one go. Each of them would otherwise begin a download.
+    if (this.#isPreferring) return;
+    this.#isPreferring = true;
+    this.platform.after(0, () => {
+      this.#isPreferring = false;
+      this.#runner?.input({ type: "prefer", prefixes: this.#preferred });
+    });
+  }
+
   async #move(moves: Moves): Promise<void> {
     const { storage, valueBytesMax } = this.options;
     const wallMs = (): number => this.platform.now().wallMs;
@@ -236,6 +259,7 @@ export class Engine {
     this.#tabs = new Tabs(name, this.options.servers > 0, {
       lead: (isLeading) => this.lead(isLeading),
       stored: () => void this.#refresh(),
+      prefer: (prefix) => this.#prefer(prefix),
       destroyed: (node) => {
         this.#destroyedNode = node;
         void this.#refresh();
@@ -334,7 +358,7 @@ export class Engine {
       },
     });
     this.#runner = runner;
-    runner.input({ type: "tick" });
+    runner.input({ type: "prefer", prefixes: this.#preferred });
     return runner;
   }
 

@@ -20,6 +20,8 @@ export interface TabEvents {
   stored(): void;
   /** Another tab has destroyed the copy with this node id. */
   destroyed(node: string): void;
+  /** Another tab waits for this prefix. */
+  prefer(prefix: string): void;
   syncStatus(syncStatus: SyncStatus): void;
 }
 
@@ -28,6 +30,8 @@ export class Tabs {
   readonly #mayLead: boolean;
   readonly #events: TabEvents;
   readonly #channel: BroadcastChannel;
+  /** A channel of its own, because earlier releases take any unknown message for a status. */
+  readonly #preferences: BroadcastChannel;
   readonly #timer: ReturnType<typeof setInterval>;
   /** Ends the request for the lock, or the use of it. */
   #turn = new AbortController();
@@ -45,6 +49,8 @@ export class Tabs {
     this.#events = events;
     this.#channel = new BroadcastChannel(name);
     this.#channel.addEventListener("message", ({ data }) => this.#receive(data as Message));
+    this.#preferences = new BroadcastChannel(`${name}#prefer`);
+    this.#preferences.addEventListener("message", ({ data }) => events.prefer(data as string));
     this.#timer = setInterval(() => this.#ask(), ASK_EVERY_MS);
     this.#queue(false);
     this.#ask();
@@ -59,6 +65,11 @@ export class Tabs {
     this.#channel.postMessage(message);
   }
 
+  prefer(prefix: string): void {
+    // oxlint-disable-next-line unicorn/require-post-message-target-origin -- a channel has no target
+    this.#preferences.postMessage(prefix);
+  }
+
   /** Makes this the tab that syncs. */
   takeOver(): void {
     if (!this.#isLeading) this.#queue(true);
@@ -68,6 +79,7 @@ export class Tabs {
     clearInterval(this.#timer);
     this.#turn.abort();
     this.#channel.close();
+    this.#preferences.close();
   }
 
   #receive(message: Message): void {

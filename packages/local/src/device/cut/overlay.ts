@@ -56,6 +56,12 @@ export class Overlay {
     }
   }
 
+  /** Takes all that a complete pull has collected. That one stays as it is. */
+  copy({ rows, received }: Overlay): void {
+    for (const [key, versions] of rows) this.rows.set(key, versions);
+    this.received += received;
+  }
+
   /** Forgets the keys of all other prefixes. */
   keep(prefixes: readonly string[]): void {
     for (const key of this.rows.keys()) if (!isWithin(prefixes, key)) this.rows.delete(key);

@@ -56,6 +56,8 @@ export class Pull {
   receiptsAt: VersionVector | undefined;
   /** Whether it compares everything, because the versions were stored without checksums. */
   readonly isCheck: boolean;
+  /** Whether the device has versions of a prefix that this pull must list. */
+  readonly beginsWithData: boolean;
   readonly #from: Meta;
   /** The prefixes that are complete up to `since`. */
   #followed: readonly string[];
@@ -68,6 +70,8 @@ export class Pull {
   /** Whether the followed prefixes are complete up to the session. */
   #isLevel: boolean;
   #mustCompare: boolean;
+  /** How many bytes had arrived when its size was last checked. */
+  #checkedAtBytes = 0;
 
   constructor(source: Source, prefixes: readonly string[]) {
     const { meta } = source.state;
@@ -81,9 +85,8 @@ export class Pull {
     this.isCheck = meta.isUnchecked === true;
     this.#mustCompare = this.isCheck && this.#followed.length > 0;
     const added = prefixes.filter((prefix) => !meta.copied.includes(prefix));
-    if (added.length === 0) return;
-    const hasData = [...this.overlay.within(added)].some(({ versions }) => versions.length > 0);
-    this.#listing = new Listing(added, hasData);
+    this.beginsWithData = added.some((prefix) => source.state.hasVersions(prefix));
+    if (added.length > 0) this.#listing = new Listing(added, this.beginsWithData);
   }
 
   get prefixes(): readonly string[] {
@@ -114,6 +117,47 @@ export class Pull {
       !(isSame && clock.equals(from.clock)) ||
       (copied !== from.copied && this.#followed.some(isMissing))
     );
+  }
+
+  /** Whether the servers have lost something since it began, or the copy was replaced. */
+  isOfOtherHistory({ node, resets, forks }: Meta): boolean {
+    const from = this.#from;
+    const isSame = node === from.node && resets === from.resets;
+    return !isSame || forks.at(-1)?.serial !== from.forks.at(-1)?.serial;
+  }
+
+  /**
+   * Takes over a complete download of the new prefixes, in place of listing them. Call it before
+   * the first request. The pull then follows all prefixes together, from the clock of the cut.
+   *
+   * @see SPEC.md D-20
+   */
+  join(download: Pull): void {
+    const listing = this.#listing;
+    // Only a comparison removes the versions that the device has, and the servers no longer.
+    if (listing === undefined || this.beginsWithData || !download.isComplete) return;
+    this.overlay.copy(download.overlay);
+    this.#checkedAtBytes = download.#checkedAtBytes;
+    this.#session = this.#session.merge(download.#session);
+    // The cut was compared after a restart of the servers, and the download was not.
+    this.#mustCompare ||= this.#from.runs.some((run) => !download.#knows(run));
+    // A download that is older than the cut must catch up first. Otherwise the cut's clock would
+    // cover Bob's edit of a key that shows the value before it, and Ann's next edit would erase it.
+    const isBehind = !download.since.dominates(this.since);
+    this.#isLevel = isBehind;
+    if (isBehind) listing.since = listing.begun = download.since;
+    else [this.#followed, this.#listing] = [this.prefixes, undefined];
+  }
+
+  /** The largest prefix, if the pull holds more than so many bytes. It checks now and then. */
+  findTooLarge(bytesMax: number): string | undefined {
+    const { overlay, prefixes } = this;
+    if (overlay.received <= Math.max(bytesMax, this.#checkedAtBytes + bytesMax / 16))
+      return undefined;
+    this.#checkedAtBytes = overlay.received;
+    const sizes = prefixes.map((prefix) => overlay.bytesOf(prefix));
+    if (sizes.reduce((sum, size) => sum + size, 0) <= bytesMax) return undefined;
+    return prefixes[sizes.indexOf(Math.max(...sizes))];
   }
 
   /** Requires the new cut to cover this clock. */

@@ -66,6 +66,8 @@ export class Machine {
         return this.#core.stored(input.id, input.outcome);
       case "retry":
         return this.#retry();
+      case "prefer":
+        return this.#puller.prefer(input.prefixes);
       case "wait":
         this.#waits.add(input.id, input.prefixes);
         return this.#retry();

@@ -5,7 +5,7 @@
  * @see SPEC.md D-5, D-10
  */
 import { VersionVector } from "@vclock/clock";
-import type { ChangesReply, ReadReply } from "@vclock/protocol";
+import type { ChangesReply } from "@vclock/protocol";
 import { FEW_PREFIXES_MAX, isWithin, prefixesOf } from "@vclock/protocol/internal";
 import { install } from "../cut/install.js";
 import { Pull, type PullRequest } from "../cut/pull.js";
@@ -19,6 +19,8 @@ import { Backoff, type Core } from "../network/core.js";
 import type { Now, Progress } from "../network/io.js";
 import type { Connector } from "../network/connector.js";
 import { MessageSizer } from "../network/message-sizer.js";
+import { Downloads } from "./downloads.js";
+import { type PageAnswer, Pages } from "./pages.js";
 import { Stream } from "./stream.js";
 import { isLive, isOtherCluster, type Survey, survey } from "./survey.js";
 import { Timekeeper } from "./timekeeper.js";
@@ -69,18 +71,18 @@ interface Sent {
  *   that has begun is kept, and continues at the next server.
  * - **Watching:** the cut is current, and `#watch` waits for changes. Its reply begins a pull.
  * - **Fetching:** `#pull` is incomplete, and `#pages` brings its next page. A pull also begins for
- *   a new prefix, for a confirmed push that the cut lacks, and to _greet_: to ask for the device's
- *   receipts, on each new connection and after `want`.
+ *   a download that is ready, for a confirmed push that the cut lacks, and to _greet_: to ask for
+ *   the device's receipts, on each new connection and after `want`.
  * - **Surveying:** `#doubt` is set, because the server lacks a part of the session. The device asks
  *   what a majority has. Then it fetches again, or leaves servers that seem to be another cluster.
  * - **Installing:** `#pull` is complete, and is being stored. Then the puller watches again. If
  *   another step has changed the cut, it starts over. If the new cut would go back, it tries other
  *   servers, and accepts that cut only when none can have more, or the search has timed out.
  *
- * `#isBusy` is set while it awaits a page, a survey or the storage.
+ * `#isBusy` is set while it awaits a page, a survey or the storage. `#downloads` lists new
+ * prefixes beside all this.
  */
 export class Puller {
-  error: Failure | undefined;
   /** The last ticket of {@link want} whose receipts have arrived. */
   answered = 0;
   /** The last ticket whose cut is installed. */
@@ -91,18 +93,18 @@ export class Puller {
   readonly #backoff: Backoff;
   readonly #timekeeper: Timekeeper;
   readonly #sizer = new MessageSizer(PAGE_BYTES_MAX);
+  readonly #pages: Pages;
+  readonly #downloads: Downloads;
+  #error: Failure | undefined;
   #pull: Pull | undefined;
   #isBusy = false;
-  /** The stream that waits for changes, and the one with the pages of the pull. */
+  /** The stream that waits for changes. */
   #watch: Stream | undefined;
-  #pages: Stream | undefined;
   /**
    * Whether a pull has run since the watch began. In a site, that pull can have keys that are newer
    * than its clock, so a reply of the watch could take them back.
    */
   #isWatchOutdated = false;
-  /** Digests for the comparison with a new server, asked for early to save a round trip. */
-  #digests: Stream | undefined;
   /** The connection on which the device has got all its receipts. */
   #greeted: Connection | undefined;
   /** The connection on which it has got the servers' time, or has given up. Pushes wait for it. */
@@ -119,8 +121,6 @@ export class Puller {
   /** The number of connection failures at the last install. */
   #onlineAt: number | undefined;
   #hasInstalled = false;
-  /** The pull's size is next checked when it has received this many bytes. */
-  #checkAtBytes = 0;
 
   constructor(core: Core, connector: Connector, access: Access) {
     this.#core = core;
@@ -128,6 +128,12 @@ export class Puller {
     this.#access = access;
     this.#backoff = new Backoff(core);
     this.#timekeeper = new Timekeeper(core);
+    this.#pages = new Pages(core, connector, this.#sizer);
+    this.#downloads = new Downloads(core, connector, access, this.#sizer);
+  }
+
+  get error(): Failure | undefined {
+    return this.#error ?? this.#downloads.error;
   }
 
   get isOnline(): boolean {
@@ -135,10 +141,9 @@ export class Puller {
   }
 
   get progress(): Progress | undefined {
-    const { overlay, isComplete } = this.#pull ?? {};
-    return overlay?.received && !isComplete
-      ? { keys: overlay.rows.size, bytes: overlay.received }
-      : undefined;
+    const running = [this.#downloads.current, this.#pull].filter((pull) => !pull?.isComplete);
+    const overlay = running.find((pull) => pull?.overlay.received)?.overlay;
+    return overlay && { keys: overlay.rows.size, bytes: overlay.received };
   }
 
   /** Whether the pull has found that the device or the servers went back in time. */
@@ -183,7 +188,13 @@ export class Puller {
     this.#doubt = code === "VC_LOST" ? "lost" : (this.#doubt ?? "behind");
   }
 
+  /** @param prefixes those that the app has read, the latest first */
+  prefer(prefixes: readonly string[]): void {
+    this.#downloads.prefer(prefixes);
+  }
+
   retry(): void {
+    this.#downloads.retry();
     this.#backoff.reset();
   }
 
@@ -196,18 +207,37 @@ export class Puller {
 
   advance(): void {
     this.#watchClock();
-    if (!this.isOnline && (this.error ?? this.#connector.error)) this.#timekeeper.mark();
+    if (!this.isOnline && (this.#error ?? this.#connector.error)) this.#timekeeper.mark();
     const connection = this.#connector.ready;
-    if (connection === undefined || this.#isBusy || this.#access.blocksPulls) return;
-    const { meta } = this.#core;
+    if (connection === undefined || this.#access.blocksPulls) return;
     const prefixes = this.prefixesAt(connection);
+    const download = this.#advanceDownloads(connection, prefixes);
+    if (!this.#isBusy) this.#advancePull(connection, prefixes, download);
+  }
+
+  /** @returns the download that can join the cut */
+  #advanceDownloads(connection: Connection, prefixes: readonly string[]): Pull | undefined {
+    const { copied, runs } = this.#core.meta;
+    const missing = prefixes.filter((prefix) => !copied.includes(prefix));
+    const loading = missing.length < prefixes.length ? missing : [];
+    this.#downloads.narrow(loading);
+    // The copied prefixes go first: pushes wait for the comparison at a new server, and a new
+    // prefix must not delay it.
+    const isNew = connection.hasDevices && !runs.includes(connection.hello.run);
+    if (isNew || !this.#hasInstalled || this.#doubt !== undefined) return undefined;
+    this.#downloads.advance(connection, loading);
+    return this.#downloads.ready;
+  }
+
+  #advancePull(connection: Connection, prefixes: readonly string[], download?: Pull): void {
+    const { meta } = this.#core;
     this.#pull?.narrow(prefixes);
     if (this.#pull?.isStale(meta) || this.#pull?.prefixes.length === 0) this.discard();
     if (prefixes.length === 0) {
       this.#watch?.end();
-      this.#endPages();
+      this.#pages.end();
       this.#onlineAt = this.#connector.faults;
-      this.#doubt = this.error = undefined;
+      this.#doubt = this.#error = undefined;
       this.#tried = connection;
       return;
     }
@@ -215,18 +245,14 @@ export class Puller {
     if (this.#greeted === connection && this.#pull?.receiptsAt?.dominates(this.#wanted))
       this.answered = this.#ticket;
     const greets = this.#greeted !== connection || this.answered < this.#ticket;
-    const isCopied = (prefix: string): boolean => meta.copied.includes(prefix);
-    const isFollowing = prefixes.every(isCopied) && !greets && this.#doubt === undefined;
+    const copied = prefixes.filter((prefix) => meta.copied.includes(prefix));
+    const isFollowing = copied.length > 0 && !greets && !download && this.#doubt === undefined;
     if (this.#pull === undefined && isFollowing) {
-      this.#takeWatched(connection, prefixes);
+      this.#takeWatched(connection, copied);
       if (this.#pull !== undefined) return this.advance();
-      if (meta.clock.dominates(meta.confirmed)) return this.#keepWatch(connection, prefixes);
+      if (meta.clock.dominates(meta.confirmed)) return this.#keepWatch(connection, copied);
     }
-    // Pull the copied prefixes first: pushes wait for the comparison at a new server, and a new
-    // prefix must not delay it.
-    const isNew = connection.hasDevices && !meta.runs.includes(connection.hello.run);
-    const isFirst = (isNew || !this.#hasInstalled) && prefixes.some(isCopied);
-    const pull = (this.#pull ??= this.#begin(isFirst ? prefixes.filter(isCopied) : prefixes));
+    const pull = (this.#pull ??= this.#begin(prefixes, download));
     this.#isBusy = true;
     if (this.#doubt !== undefined)
       return survey(this.#core, this.#connector, (result) =>
@@ -244,64 +270,41 @@ export class Puller {
     this.#tried = undefined;
   }
 
-  #begin(prefixes: readonly string[]): Pull {
-    this.#checkAtBytes = this.#core.config.pullBytesMax;
-    return new Pull(this.#core, prefixes);
+  /**
+   * A new prefix joins the cut when its download is ready. Without a cut, there is nothing to keep
+   * current meanwhile, and one pull fetches all.
+   */
+  #begin(prefixes: readonly string[], download?: Pull): Pull {
+    const copied = prefixes.filter((prefix) => this.#core.meta.copied.includes(prefix));
+    if (copied.length === 0) return new Pull(this.#core, prefixes);
+    const isPulled = (prefix: string): boolean =>
+      copied.includes(prefix) || download?.prefixes.includes(prefix) === true;
+    const pull = new Pull(this.#core, prefixes.filter(isPulled));
+    if (download !== undefined) pull.join(download);
+    return pull;
   }
 
-  #sent(pull: Pull, connection: Connection, request: PullRequest, now = this.#core.now): Sent {
-    const { witness } = this.#core.meta;
-    return { pull, request, connection, now, ticket: this.#ticket, witness };
+  /** What is true now, for a request that leaves. */
+  #asked(pull: Pull, connection: Connection): Omit<Sent, "request" | "now"> {
+    return { pull, connection, ticket: this.#ticket, witness: this.#core.meta.witness };
   }
 
-  /** Gets the next page, or slice. Pages that are on their way come first. */
+  /** Gets the next page, or slice. */
   #ask(pull: Pull, connection: Connection, greets: boolean): void {
-    const connector = this.#connector;
-    const sizer = this.#sizer;
-    const page = pull.page(sizer.bytes, greets);
+    const { timeoutMs } = this.#core.config;
+    const asked = this.#asked(pull, connection);
     this.#isWatchOutdated = connection.parts > 1;
-    if (page.wantsDigest && this.#digests !== undefined && !pull.overlay.hasHoles) {
-      this.#pages?.end();
-      this.#pages = this.#digests;
-      this.#digests = undefined;
-      this.#pages.require(page.session);
-    }
-    const open = this.#pages;
-    if (open?.connection === connection && open.answers(page))
-      return this.#takePage(open, this.#sent(pull, connection, page, open.opened));
-    this.#endPages();
-    const { config } = this.#core;
-    const isNew = this.#greeted !== connection;
-    const timeoutMs = isNew ? Math.min(config.timeoutMs, CATCH_UP_MS) : config.timeoutMs;
-    const request = pull.request(sizer.bytes, greets);
-    const sent = this.#sent(pull, connection, request);
-    if (request.type === "read") {
-      const done = (answer: Answer<ReadReply>): void => this.#answered(sent, answer);
-      connector.ask(request, { replies: ["readReply"], sizer, done }, timeoutMs);
-      return;
-    }
-    const options = { connector, connection, sizer, timeoutMs, goesOn: pull.goesOn };
-    this.#pages = new Stream(this.#core, request, options);
-    const digests = connection.hasStreams && pull.firstDigests(connection.hello.run, sizer.bytes);
-    if (digests) this.#digests = new Stream(this.#core, digests, options);
-    this.#takePage(this.#pages, sent);
-  }
-
-  #endPages(): void {
-    this.#pages?.end();
-    this.#digests?.end();
-    this.#digests = undefined;
-  }
-
-  #takePage(pages: Stream, sent: Sent): void {
-    pages.take((answer) => this.#answered(sent, answer));
+    this.#pages.next(pull, {
+      connection,
+      greets,
+      timeoutMs: this.#greeted === connection ? timeoutMs : Math.min(timeoutMs, CATCH_UP_MS),
+      done: (answer, request, now) => {
+        this.#isBusy = false;
+        this.#take({ ...asked, request, now }, answer);
+      },
+    });
     // The page had arrived already.
     if (!this.#isBusy) this.advance();
-  }
-
-  #answered(sent: Sent, answer: Answer<ChangesReply | ReadReply>): void {
-    this.#isBusy = false;
-    this.#take(sent, answer);
   }
 
   /**
@@ -314,7 +317,7 @@ export class Puller {
     if (this.#isWatchOutdated) return watch.end();
     const pull = this.#begin(prefixes);
     const request = pull.page(0, false);
-    const sent = this.#sent(pull, connection, request, watch.opened);
+    const sent = { ...this.#asked(pull, connection), request, now: watch.opened };
     const isOpen = (): boolean => this.#pull === undefined || pull.isComplete;
     while (watch.hasAnswer && isOpen() && watch.covers({ ...request, since: pull.since }))
       watch.take((answer) => {
@@ -340,7 +343,7 @@ export class Puller {
     });
   }
 
-  #take(sent: Sent, answer: Answer<ChangesReply | ReadReply>): void {
+  #take(sent: Sent, answer: PageAnswer): void {
     const { pull, request, connection } = sent;
     if (answer.type === "disconnected" || pull !== this.#pull) return;
     if (answer.type === "error") {
@@ -350,7 +353,7 @@ export class Puller {
     }
     const { reply, tookMs } = answer;
     if (this.#unfitSinceMs === Infinity) {
-      this.error = undefined;
+      this.#error = undefined;
       this.#backoff.reset();
     }
     const { dot } = sent.witness ?? {};
@@ -371,7 +374,7 @@ export class Puller {
       pull.lacksWitness ||= this.#lacksWitness(sent, prefixesOf(request), reply);
     }
     if (pull.isComplete && pull.overlay.rows.size > LONG_INSTALL_KEYS) this.#backoff.pause(1);
-    if (pull.overlay.received > this.#checkAtBytes) this.#checkSize(pull);
+    this.#checkSize(pull);
   }
 
   /** Corrects the device's clock by a reply. @returns the servers' time */
@@ -401,12 +404,10 @@ export class Puller {
   }
 
   /** Sets the largest prefix aside if the pull holds too much. */
-  #checkSize({ overlay, prefixes }: Pull): void {
+  #checkSize(pull: Pull): void {
     const { config, wallMs } = this.#core;
-    const sizes = prefixes.map((prefix) => overlay.bytesOf(prefix));
-    this.#checkAtBytes = overlay.received + config.pullBytesMax / 16;
-    if (sizes.reduce((sum, size) => sum + size, 0) <= config.pullBytesMax) return;
-    const prefix = prefixes[sizes.indexOf(Math.max(...sizes))] as string;
+    const prefix = pull.findTooLarge(config.pullBytesMax);
+    if (prefix === undefined) return;
     this.#isBusy = true;
     this.#core.store(
       (delta) => refuse(delta, { prefix, state: "too-large", atMs: wallMs }),
@@ -419,9 +420,9 @@ export class Puller {
     if (failure.detail === "no-permission") this.#access.suspect(prefixes);
     else if (failure.code === "VC_BEHIND" || failure.code === "VC_LOST") this.doubt(failure);
     // A user's rate limit slows a device down, but does not take it offline.
-    else if (failure.code === "VC_OVERLOADED") this.error = failure;
+    else if (failure.code === "VC_OVERLOADED") this.#error = failure;
     else {
-      this.error = failure;
+      this.#error = failure;
       this.#onlineAt = undefined;
     }
   }
@@ -464,7 +465,7 @@ export class Puller {
   }
 
   #moveOn(failure: Failure): void {
-    this.error = failure;
+    this.#error = failure;
     this.#onlineAt = undefined;
     this.discard();
     this.#backoff.fail();
@@ -490,7 +491,7 @@ export class Puller {
       reading: this.#timekeeper.reading,
     };
     const { faults } = this.#connector;
-    this.#endPages();
+    this.#pages.end();
     const { answered } = this;
     this.#core.store(
       (delta) => install(delta, pull, options),
@@ -500,7 +501,7 @@ export class Puller {
         if (outcome === undefined) return;
         this.#unfitSinceMs = outcome === "unfit" ? Math.min(this.#unfitSinceMs, nowMs) : Infinity;
         if (outcome === "unfit") return this.#moveOn(BEHIND);
-        this.#pull = this.error = this.#visit = undefined;
+        this.#pull = this.#error = this.#visit = undefined;
         this.#isFinal = false;
         this.#onlineAt = faults;
         this.installed = answered;

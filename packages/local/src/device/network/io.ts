@@ -55,6 +55,8 @@ export type Input =
   | { readonly type: "editing" }
   /** The network may be back, or the user may have signed in. */
   | { readonly type: "retry" }
+  /** The app has read these prefixes while they were loading, the latest first. */
+  | { readonly type: "prefer"; readonly prefixes: readonly string[] }
   /** The state was replaced by one that may be older. */
   | { readonly type: "rewound" }
   /** The app waits until these prefixes are current, and nothing is pending. */
