@@ -1,6 +1,6 @@
 /** Checks the app's calls, and passes them to the foundation. */
 import { VALUE_BYTES_MAX } from "@vclock/protocol";
-import { placeholderIn } from "@vclock/protocol/internal";
+import { isMembership, placeholderIn } from "@vclock/protocol/internal";
 import {
   BadRequestError,
   type Data,
@@ -36,7 +36,7 @@ import { destroy } from "./device/lifecycle.js";
 import { timeOf } from "./device/meta.js";
 import { notCounter } from "./device/outbox/check.js";
 import { findHeldChanges } from "./device/outbox/holds.js";
-import { allow, lease, PREFIXES_MAX, type PrefixState, unfollow } from "./device/prefixes.js";
+import { allow, PREFIXES_MAX, type PrefixState, unfollow } from "./device/prefixes.js";
 import type { StateChanges } from "./device/state.js";
 import { DeviceFoundation } from "./foundation/device-foundation.js";
 import { attachFoundation } from "./foundation/lookup.js";
@@ -181,7 +181,7 @@ export class LocalCopy implements Local {
     options: EntriesOptions = {},
   ): AsyncGenerator<Entry<T>, void, undefined> {
     checkOptions(options, "after", "limit", "reverse");
-    this.#checkListing(prefix);
+    this.#beginListing(prefix);
     const { after, limit, reverse } = options;
     const range = { prefix, after: after === undefined ? after : checkPrefix(after), reverse };
     if (limit !== undefined) checkCount(limit, "limit");
@@ -236,7 +236,7 @@ export class LocalCopy implements Local {
   }
 
   subscribe<T>(prefix: string, listener: (changed: readonly ReadResult<T>[]) => void): () => void {
-    this.#checkListing(prefix);
+    this.#beginListing(prefix);
     return this.#foundation.reader.subscribe(prefix, listener);
   }
 
@@ -285,9 +285,7 @@ export class LocalCopy implements Local {
   }
 
   async follow(prefix: string): Promise<void> {
-    const more = { followed: [checkCopied(prefix)], mayEvict: true };
-    const step = (delta: StateChanges): boolean => lease(delta, this.#engine.own, Date.now(), more);
-    if (!(await this.#foundation.step(step, "edit"))) throw tooManyPrefixes();
+    if (!(await this.#foundation.follow([checkCopied(prefix)]))) throw tooManyPrefixes();
     if (this.prefixes.get(prefix) === "denied") this.#engine.retry();
   }
 
@@ -331,10 +329,12 @@ export class LocalCopy implements Local {
     await this.#engine.removeFiles();
   }
 
-  #checkListing(prefix: string): void {
+  #beginListing(prefix: string): void {
     checkPrefix(prefix);
     const { prefixes } = this.#engine;
     if (!prefixes.some((own) => own.startsWith(prefix))) checkWithin(prefixes, prefix);
+    // A list of spaces reads a key or two in each, and we read the members of all.
+    if (prefix.endsWith("/") && !isMembership(prefix)) this.#engine.prefer(prefix);
   }
 }
 

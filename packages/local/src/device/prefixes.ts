@@ -50,7 +50,7 @@ export function isLeaseDue({ opened }: Meta, own: readonly string[], wallMs: num
 /**
  * Renews the leases of the prefixes that a tab has open.
  *
- * @param followed more prefixes, to keep until they are unfollowed
+ * @param followed more prefixes, to keep until they are unfollowed. They become the last ones
  * @returns `false`, and changes nothing, if there would be too many
  */
 export function lease(
@@ -62,7 +62,8 @@ export function lease(
     mayEvict,
   }: { readonly followed?: readonly string[]; readonly mayEvict: boolean },
 ): boolean {
-  const followed = union(delta.meta.followed, more);
+  const earlier = delta.meta.followed.filter((prefix) => !more.includes(prefix));
+  const followed = union(earlier, more);
   const others = delta.meta.opened.filter(({ prefix }) => !own.includes(prefix));
   const opened = [...own.map((prefix) => ({ prefix, atMs: wallMs })), ...others];
   while (listWantedPrefixes({ ...delta.meta, followed, opened }).length > PREFIXES_MAX) {
@@ -117,7 +118,7 @@ export function revoke(delta: StateChanges, prefix: string, error: Failure, wall
   refuse(delta, denied);
   const allowed = listReadablePrefixes(delta.meta);
   const isRevoked = (key: string): boolean => key.startsWith(prefix) && !isWithin(allowed, key);
-  if (!(removeData(delta, isRevoked) || wasCopied)) return;
+  if (!(removeData(delta, [prefix], isRevoked) || wasCopied)) return;
   refuse(delta, { ...denied, isRevoked: true });
   rejectUnsent(delta, isRevoked, error);
 }
@@ -147,18 +148,22 @@ function want(
   });
   const isDropped = (key: string): boolean => isWithin(dropped, key) && !isWithin(wanted, key);
   delta.rules.beforeUnfollow(delta, isDropped);
-  removeData(delta, isDropped);
+  removeData(delta, dropped, isDropped);
   settle(delta);
 }
 
 /**
- * Removes the data of some keys, except the user's own changes and lost versions.
+ * Removes the data of some keys of these prefixes, except the user's own changes and lost versions.
  * @returns whether there was any data
  */
-function removeData(delta: StateChanges, isMeant: (key: string) => boolean): boolean {
+function removeData(
+  delta: StateChanges,
+  prefixes: readonly string[],
+  isMeant: (key: string) => boolean,
+): boolean {
   const { owner, cuts } = delta.meta;
   let isAny = false;
-  for (const key of delta.keys()) {
+  for (const key of prefixes.flatMap((prefix) => [...delta.keys(prefix)])) {
     if (!isMeant(key)) continue;
     const { versions, lost: all } = delta.row(key);
     const own = all.filter(({ version, isSpare }) => !isSpare && version.user === owner.user);

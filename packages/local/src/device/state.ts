@@ -268,8 +268,9 @@ export class StateChanges implements Patch {
     return this.meta !== this.base.meta || this.rows.size > 0;
   }
 
-  keys(): Set<string> {
-    return new Set([...Array.from(this.base.rows, ([key]) => key), ...this.rows.keys()]);
+  keys(prefix: string = ""): Set<string> {
+    const own = [...this.rows.keys()].filter((key) => key.startsWith(prefix));
+    return new Set([...Array.from(this.base.rows.range({ prefix }), ([key]) => key), ...own]);
   }
 
   /** Includes all keys with pending or rejected changes, or with lost versions. */

@@ -49,6 +49,13 @@ export interface Foundation extends Transactional {
   hasCopied(prefix: string): boolean;
   /** Says that the user waits for this key or prefix. If it is still loading, it goes first. */
   prefer(key: string): void;
+  /** Follows prefixes in one step. @returns `false`, and follows none, if they are too many */
+  follow(prefixes: readonly string[]): Promise<boolean>;
+  /**
+   * Unfollows a space after all transactions so far, unless it has work that only this device has.
+   * @returns whether it did
+   */
+  unfollowSettled(space: string): Promise<boolean>;
   /** Like the copy's `synced`, but prefixes that are too large stay set aside. */
   synced(signal: AbortSignal | undefined): Promise<void>;
   /**

@@ -12,6 +12,7 @@ import { fitsOneRequest } from "../device/outbox/check.js";
 import { withdraw } from "../device/outbox/discard.js";
 import { isHeld } from "../device/outbox/holds.js";
 import { type Undone, undoneIn } from "../device/outbox/traces.js";
+import { lease, unfollow } from "../device/prefixes.js";
 import { StateChanges } from "../device/state.js";
 import { versionsOf } from "../device/view.js";
 import { type Page, Reader } from "../query/reader.js";
@@ -21,6 +22,7 @@ import { cancelDelete } from "../rules/records/cancel-delete.js";
 import { declareCollection, needsDeclaring } from "../rules/records/collections.js";
 import { rescueAsBystander } from "../rules/records/rescue.js";
 import { listLostRoles, type LostRole } from "../rules/spaces/review.js";
+import { isUnsettled } from "../rules/spaces/unsettled.js";
 import type { StepKind } from "../storage/database.js";
 import { UnloadNotes } from "../storage/unload-notes.js";
 import type { Engine } from "../sync/engine.js";
@@ -152,6 +154,19 @@ export class DeviceFoundation implements Foundation {
 
   prefer(key: string): void {
     this.engine.prefer(key);
+  }
+
+  follow(followed: readonly string[]): Promise<boolean> {
+    const more = { followed, mayEvict: true };
+    return this.step((delta) => lease(delta, this.engine.own, Date.now(), more), "edit");
+  }
+
+  unfollowSettled(space: string): Promise<boolean> {
+    return this.lastStep((delta) => {
+      const isSettled = !isUnsettled(delta, space);
+      if (isSettled) unfollow(delta, space);
+      return isSettled;
+    }, "free");
   }
 
   watch(prefix: string, listener: (keys: readonly string[]) => void): () => void {

@@ -15,7 +15,7 @@ export { FailureError, failureOf } from "../device/failure.js";
 export { groupBy } from "../device/group-by.js";
 export { compareKeys, firstWhere } from "../device/key-order.js";
 export { idFrom } from "../device/network/core.js";
-export type { PrefixState } from "../device/prefixes.js";
+export { PREFIXES_MAX, type PrefixState } from "../device/prefixes.js";
 export type { Failure } from "../device/state.js";
 export { encodeValue, isSameValue } from "../device/view.js";
 export { pacer } from "../query/pacer.js";

@@ -1,6 +1,6 @@
 /** Checks and encodes the writes of a transaction, and puts them into the outbox in its turn. */
 import type { CausalContext } from "@vclock/clock";
-import { isWithin } from "@vclock/protocol/internal";
+import { isWithin, spaceKeyOf } from "@vclock/protocol/internal";
 import { InvalidKeyError, NotAllowedError, remove, StoreFullError } from "@vclock/sdk";
 import { checkContext, checkKey, checkTtl, type Values } from "@vclock/sdk/internal";
 import type { LocalWriteOptions, LocalWritten } from "../api.js";
@@ -160,7 +160,11 @@ export class Writer {
 /** @throws {InvalidKeyError} */
 export function checkWithin(prefixes: readonly string[], key: string): void {
   if (isWithin(prefixes, key)) return;
+  const hint =
+    spaceKeyOf(key)?.part === "keys"
+      ? "Its space is not on this device. Call spaces.open() first."
+      : `They are ${JSON.stringify(prefixes)}.`;
   throw new InvalidKeyError(`${JSON.stringify(key)} is outside the prefixes of this copy`, {
-    hint: `They are ${JSON.stringify(prefixes)}.`,
+    hint,
   });
 }

@@ -10,6 +10,7 @@ import {
 import { BadRequestError, type Client, InvalidOptionError, type Session } from "@vclock/sdk";
 import { checkOptions } from "../check-options.js";
 import type { AddMembersOptions } from "./api.js";
+import { checkLabel, labelKey } from "./list.js";
 import { checkRole, checkUser } from "./parts.js";
 
 const SUBJECT = "{sub}";
@@ -23,8 +24,8 @@ const SUBJECT = "{sub}";
  * @throws {BadRequestError} if the space was deleted
  */
 export async function addMembers(client: Client, options: AddMembersOptions): Promise<void> {
-  checkOptions(options, "space", "members", "list", "prefix");
-  const { space, members, list, prefix = "spaces/" } = options ?? {};
+  checkOptions(options, "space", "members", "list", "prefix", "label");
+  const { space, members, list, prefix = "spaces/", label } = options ?? {};
   const key = typeof space === "string" ? spaceKeyOf(space) : undefined;
   if (key?.path !== "")
     throw new InvalidOptionError('space must be a prefix such as "spaces/{app:ann/acme}/"');
@@ -41,6 +42,7 @@ export async function addMembers(client: Client, options: AddMembersOptions): Pr
     checkUser(user);
     if (role !== "owner" || user !== key.owner) checkRole(role);
   }
+  if (label !== undefined) checkLabel(label);
   checkOneIssuer(entries.map(([user]) => user));
   // With a session, a device that finds the space in its list also finds its role.
   const session = client.session();
@@ -51,6 +53,11 @@ export async function addMembers(client: Client, options: AddMembersOptions): Pr
     roles.map(([user, role]) => [space + MEMBERS + user, role]),
     level,
   );
+  if (label !== undefined)
+    await session.updateMany(
+      entries.map(([user]) => [labelKey(listOf(list, user), space), label]),
+      level,
+    );
   await session.updateMany(
     entries.map(([user]) => [listOf(list, user) + space, true]),
     level,

@@ -13,6 +13,18 @@ export interface SpacesOptions {
   readonly list: string;
   /** The issuer's setting `spaces` in the access file; default `"spaces/"`. */
   readonly prefix?: string | undefined;
+  /**
+   * Which spaces this device syncs; default `"all"`. With `"opened"`, it syncs the last 100 that
+   * the app has opened, created or joined on it.
+   */
+  readonly sync?: "all" | "opened" | undefined;
+}
+
+/** A space of the user that this device does not sync. `Spaces.open` brings it. */
+export interface OffSpace {
+  readonly prefix: string;
+  /** From `Space.setLabel` on any device of the user, or from `addMembers`. */
+  readonly label: string | undefined;
 }
 
 export interface InviteOptions {
@@ -49,6 +61,8 @@ export interface AddMembersOptions {
   readonly list: string;
   /** The option `prefix` of `openSpaces`; default `"spaces/"`. */
   readonly prefix?: string | undefined;
+  /** The label that the space gets in these users' lists. */
+  readonly label?: string | undefined;
 }
 
 /**
@@ -61,6 +75,8 @@ export interface Space {
   readonly prefix: string;
   /** For files. It has the same members, but the copy does not follow it. */
   readonly filesPrefix: string;
+  /** What the space is called in this user's list. */
+  readonly label: string | undefined;
   /** The user who created it. After a step-down, `members` says whether they still have a role. */
   readonly owner: string;
   /** If so, no member has the role `owner`, and each admin has the owner's rights. */
@@ -82,6 +98,13 @@ export interface Space {
    * `members`, but can still read what others write.
    */
   readonly pendingRemovals: readonly string[];
+  /**
+   * Sets the label in this user's list, so that their devices have it without the space's data.
+   * Other members do not see it. If the label is the same already, nothing is written.
+   *
+   * @param label up to 200 characters
+   */
+  setLabel(label: string): Promise<void>;
   /**
    * Replaces this user's profile in this space. Readers may do that too. If the copy has the same
    * profile already, nothing is written.
@@ -134,14 +157,19 @@ export interface Space {
   delete(): Promise<void>;
 }
 
-/** The spaces of the user of a copy. The copy follows them all, on each of the user's devices. */
+/** The spaces of the user of a copy. `all` and `off` together are the same on all their devices. */
 export interface Spaces {
   /**
-   * In the order of their prefixes. A new array after each change of a space, or of its members.
+   * The spaces that this device syncs, in the order of their prefixes. A new array after each
+   * change of a space, or of its members.
    */
   readonly all: readonly Space[];
   /**
-   * Calls back when `all` has changed.
+   * The others, in the same order: those that are not opened, or for which the copy has no room.
+   */
+  readonly off: readonly OffSpace[];
+  /**
+   * Calls back when `all` or `off` has changed.
    * @returns ends the subscription
    */
   readonly subscribe: (listener: () => void) => () => void;
@@ -162,6 +190,21 @@ export interface Spaces {
    * @throws {StoreFullError} if the user's quota has no room for the membership
    */
   join(link: string, options?: { readonly signal?: AbortSignal | undefined }): Promise<Space>;
+  /**
+   * Puts a space of the user on this device, for all tabs and across reloads, and downloads it
+   * before the others. It does not wait for the data, and so works offline. Only a new device first
+   * waits for the user's list.
+   *
+   * @throws {NotAllowedError} if the list does not have the space
+   */
+  open(prefix: string, options?: { readonly signal?: AbortSignal | undefined }): Promise<Space>;
+  /**
+   * Removes the data of a space from this device. The user stays a member.
+   *
+   * @throws {BadRequestError} `changes-pending`, while the space has work that only this device has
+   * @throws {InvalidOptionError} unless the option `sync` is `"opened"`
+   */
+  drop(prefix: string): Promise<void>;
   /** Stops keeping `all` current. Closing the copy does so too. */
   close(): void;
 }

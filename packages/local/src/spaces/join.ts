@@ -1,6 +1,6 @@
 /** The calls that wait for a server. @see SPEC.md */
 import { isMemberName, JOIN, MEMBERS, spaceKeyOf } from "@vclock/protocol/internal";
-import { AbortedError, NotAllowedError, StoreFullError } from "@vclock/sdk";
+import { AbortedError, ClosedError, NotAllowedError, StoreFullError } from "@vclock/sdk";
 import { onAbort } from "@vclock/sdk/internal";
 import { failureOf, type Outcome } from "../foundation/index.js";
 import type { Link } from "./link.js";
@@ -15,6 +15,29 @@ export async function userOf(parts: SpaceParts, signal: AbortSignal | undefined)
   if (isMemberName(name())) return name();
   const message = "Only a user who has signed in through an issuer can have spaces";
   throw new NotAllowedError(message, { detail: "not-signed-in" });
+}
+
+/** Waits until a new device has got the user's list of spaces, or will not get it. */
+export async function listArrived(
+  { foundation, local, list }: SpaceParts,
+  signal: AbortSignal | undefined,
+): Promise<void> {
+  const isLoading = (): boolean =>
+    foundation.hasServers &&
+    [...local.prefixes].some(
+      ([each, state]) => state === "loading" && list.prefix.startsWith(each),
+    );
+  const signals = [foundation.closed, ...(signal ? [signal] : [])];
+  const ends: (() => void)[] = [];
+  await new Promise<void>((resolve) => {
+    if (!isLoading() || signals.some(({ aborted }) => aborted)) return resolve();
+    ends.push(...signals.map((each) => onAbort(each, resolve)));
+    ends.push(local.onEvent(() => isLoading() || resolve()));
+  });
+  for (const end of ends) end();
+  if (foundation.closed.aborted) throw new ClosedError("The local copy is closed");
+  if (signal?.aborted)
+    throw new AbortedError("The caller aborted the wait", { cause: signal.reason });
 }
 
 /** The request goes through the outbox, so that it gets a receipt and the session covers it. */

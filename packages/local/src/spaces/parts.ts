@@ -4,10 +4,12 @@ import { InvalidOptionError } from "@vclock/sdk";
 import type { Local } from "../api.js";
 import type { Foundation, Write, WriteOptions } from "../foundation/index.js";
 import type { MemberRole } from "./api.js";
+import type { SpaceList } from "./list.js";
 
 export interface SpaceParts {
   readonly foundation: Foundation;
   readonly local: Local;
+  readonly list: SpaceList;
   /**
    * Stores these writes, and takes the space out of the user's list. They all form a series that
    * is named after the first key, so the space returns if that write fails (A-7).

@@ -32,6 +32,12 @@ export class Roster {
     return this.#foundation.user ?? "";
   }
 
+  /** Adds the keys that the copy has now. */
+  async read(): Promise<void> {
+    for await (const { key } of this.#parts.local.entries(this.key.space + MEMBERS))
+      this.keys.add(key);
+  }
+
   /** An owner can still read a deleted space, but it is over for them too. */
   state(): Space["state"] {
     if (this.findStanding(this.user).isDeleted) return "denied";

@@ -22,6 +22,7 @@ import { checkOptions } from "../check-options.js";
 import { checkProfile, profileIn, type Write } from "../foundation/index.js";
 import type { Invitation, InviteOptions, MemberRole, Profile, Space } from "./api.js";
 import { formatLink, idOf, randomHex } from "./link.js";
+import { checkLabel, labelKey } from "./list.js";
 import { isLostMember, type LostMember } from "./lost-members.js";
 import { checkRole, checkUser, type SpaceParts, write } from "./parts.js";
 import type { Roster } from "./roster.js";
@@ -32,6 +33,7 @@ const WEEK_MS = 7 * 86_400_000;
 export class SpaceNow implements Space {
   readonly prefix: string;
   readonly filesPrefix: string;
+  readonly label: string | undefined;
   readonly owner: string;
   readonly hasSteppedDown: boolean;
   readonly state: Space["state"];
@@ -47,6 +49,7 @@ export class SpaceNow implements Space {
     this.#roster = roster;
     this.prefix = roster.key.space;
     this.filesPrefix = filesPrefix(this.prefix);
+    this.label = parts.list.labelOf(this.prefix);
     this.owner = roster.key.owner;
     this.hasSteppedDown = roster.findStanding(this.owner).hasSteppedDown;
     this.state = roster.state();
@@ -58,6 +61,14 @@ export class SpaceNow implements Space {
 
   get [Symbol.toStringTag](): string {
     return "Space";
+  }
+
+  async setLabel(label: string): Promise<void> {
+    const { list } = this.#parts;
+    const isNew = checkLabel(label) !== list.labelOf(this.prefix);
+    // After the user has left, nothing would remove the label.
+    if (isNew && list.has(this.prefix) !== false)
+      await write(this.#parts, [[labelKey(list.prefix, this.prefix), label]]);
   }
 
   async setProfile(given: Profile): Promise<void> {

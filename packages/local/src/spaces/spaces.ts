@@ -1,27 +1,28 @@
 /** Keeps the user's list of spaces, and makes the copy follow it. @see SPEC.md A-7 */
-import { packValue, ValueTag } from "@vclock/protocol";
-import { INVITATIONS, MEMBERS, type SpaceKey, spaceKeyOf } from "@vclock/protocol/internal";
-import { ClosedError, InvalidOptionError } from "@vclock/sdk";
+import { type SpaceKey, spaceKeyOf } from "@vclock/protocol/internal";
+import {
+  BadRequestError,
+  ClosedError,
+  InvalidOptionError,
+  NotAllowedError,
+  remove,
+} from "@vclock/sdk";
 import type { Local } from "../api.js";
 import { checkOptions } from "../check-options.js";
-import { foundationOf, isSameValue, type Write } from "../foundation/index.js";
-import type { Space, Spaces, SpacesOptions } from "./api.js";
-import { askToJoin, sync, userOf } from "./join.js";
+import { failureOf, foundationOf, PREFIXES_MAX, type Write } from "../foundation/index.js";
+import type { OffSpace, Space, Spaces, SpacesOptions } from "./api.js";
+import { Followed, unfollowMembership } from "./followed.js";
+import { askToJoin, listArrived, sync, userOf } from "./join.js";
 import { parseLink, randomHex } from "./link.js";
+import { labelKey, SpaceList } from "./list.js";
 import { type SpaceParts, write } from "./parts.js";
 import { Roster } from "./roster.js";
 import { SpaceNow } from "./space.js";
 
-type Waiting = { readonly signal?: AbortSignal | undefined };
+/** With `sync: "opened"`, the device keeps so many of the spaces that were opened last. */
+const OPENED_MAX = 100;
 
-/** A space that the copy follows. */
-interface Followed {
-  readonly roster: Roster;
-  readonly unsubscribe: () => void;
-  now: Space;
-  /** The states of its prefixes, when the copy was last adjusted to them. */
-  states?: string;
-}
+type Waiting = { readonly signal?: AbortSignal | undefined };
 
 /**
  * Opens the spaces of a copy's user. It does not wait for a server.
@@ -29,48 +30,62 @@ interface Followed {
  * @throws {InvalidOptionError | InvalidKeyError}
  */
 export async function openSpaces(local: Local, options: SpacesOptions): Promise<Spaces> {
-  checkOptions(options, "list", "prefix");
-  const { list, prefix = "spaces/" } = options ?? {};
-  const foundation = foundationOf(local);
+  checkOptions(options, "list", "prefix", "sync");
+  const { list, prefix = "spaces/", sync: which = "all" } = options ?? {};
+  foundationOf(local);
   if (!list) throw new InvalidOptionError('list must be a prefix such as "users/ann/spaces/"');
   if (typeof prefix !== "string" || !/^[^{}]+\/$/.test(prefix))
     throw new InvalidOptionError('prefix must end with a slash and have no braces, as "spaces/"');
-  const spaces = new UserSpaces({ foundation, local }, list, prefix);
-  await spaces.open();
+  if (which !== "all" && which !== "opened")
+    throw new InvalidOptionError('sync must be "all" or "opened"');
+  const spaces = new UserSpaces(local, list, prefix, which === "all");
+  await spaces.start();
   return spaces;
 }
 
 class UserSpaces implements Spaces {
   all: readonly Space[] = [];
+  off: readonly OffSpace[] = [];
   readonly #parts: SpaceParts;
-  readonly #list: string;
   readonly #stem: string;
+  readonly #syncsAll: boolean;
+  /** Each space of the list is in one of these two, by its prefix. */
   readonly #followed = new Map<string, Followed>();
+  readonly #off = new Map<string, OffSpace>();
   readonly #listeners = new Set<() => void>();
   readonly #ends: (() => void)[] = [];
+  /** The prefixes of the copy at its last status. */
+  #prefixes: Local["prefixes"];
   /** Changes of the list are carried out one after the other. */
   #turn: Promise<unknown> = Promise.resolve();
   #isClosed = false;
 
-  constructor(parts: Omit<SpaceParts, "unlist">, list: string, stem: string) {
-    this.#parts = { ...parts, unlist: (space, writes) => this.#unlist(space, writes) };
-    this.#list = list;
+  constructor(local: Local, list: string, stem: string, syncsAll: boolean) {
+    const foundation = foundationOf(local);
+    const unlist: SpaceParts["unlist"] = (space, writes) => this.#unlist(space, writes);
+    this.#parts = { foundation, local, list: new SpaceList(foundation, list), unlist };
     this.#stem = stem;
+    this.#syncsAll = syncsAll;
+    this.#prefixes = local.prefixes;
   }
 
   get [Symbol.toStringTag](): string {
     return "Spaces";
   }
 
-  async open(): Promise<void> {
-    const { local } = this.#parts;
-    // A space that does not fit into the copy is tried again at the next start.
-    const changed = (key: string): unknown => this.#reconcile(key).catch(() => undefined);
-    for await (const { key } of local.entries(this.#list)) await changed(key);
-    this.#ends.push(
-      local.subscribe(this.#list, (reads) => reads.forEach(({ key }) => changed(key))),
-      local.onEvent(({ type }) => type === "status" && this.#refreshStale()),
-    );
+  /** Resolves when `all` and `off` have the list as the copy has it now. */
+  start(): Promise<unknown> {
+    const { local, list } = this.#parts;
+    return new Promise((resolve) => {
+      const changed = (reads: readonly { readonly key: string }[]): void => {
+        const spaces = reads.flatMap(({ key }) => list.spaceOf(key) ?? []);
+        resolve(this.#reconcile(spaces).catch(failureOf));
+      };
+      this.#ends.push(
+        local.subscribe(list.prefix, changed),
+        local.onEvent(({ type }) => type === "status" && this.#statusChanged()),
+      );
+    });
   }
 
   readonly subscribe = (listener: () => void): (() => void) => {
@@ -95,53 +110,122 @@ class UserSpaces implements Spaces {
     const joined = await this.#add(space);
     if (!isCreator) return joined;
     // Until the members have arrived, a creator who has stepped down would look like the owner.
-    const roster = this.#followed.get(space)?.roster;
-    await sync(this.#parts, signal, () => roster?.state() !== "loading");
-    return new SpaceNow(this.#parts, await this.#rosterOf(spaceKeyOf(space) as SpaceKey));
+    const roster = new Roster(this.#parts, checkSpace(space));
+    await sync(this.#parts, signal, () => roster.state() !== "loading");
+    await roster.read();
+    return new SpaceNow(this.#parts, roster);
+  }
+
+  async open(prefix: string, options: Waiting = {}): Promise<Space> {
+    checkOptions(options, "signal");
+    const { space } = checkSpace(prefix);
+    await listArrived(this.#parts, options.signal);
+    if (!this.#followed.has(space) && this.#parts.list.has(space) !== true) {
+      const hint = "To get into a space, the user needs a link for join().";
+      const message = `${space} is not in the user's list of spaces`;
+      throw new NotAllowedError(message, { detail: "no-permission", hint });
+    }
+    await this.#bring(space);
+    return this.#shown(space);
+  }
+
+  async drop(prefix: string): Promise<void> {
+    const { space } = checkSpace(prefix);
+    if (this.#syncsAll) {
+      const hint = 'Open the spaces with { sync: "opened" }.';
+      throw new InvalidOptionError("This device syncs all spaces", { hint });
+    }
+    if (await this.#release(space)) return this.#reconcile([space]);
+    throw new BadRequestError(`Only this device has some of the user's work in ${space}`, {
+      detail: "changes-pending",
+      hint: "Wait until it is saved, and check rejected() and lost().",
+    });
   }
 
   close(): void {
     this.#isClosed = true;
     for (const end of this.#ends) end();
-    for (const { unsubscribe } of this.#followed.values()) unsubscribe();
+    for (const { stop } of this.#followed.values()) stop();
   }
 
   async #add(space: string): Promise<Space> {
-    await this.#parts.local.follow(space);
-    await write(this.#parts, [[this.#list + space, true]]);
-    await this.#reconcile(this.#list + space);
+    await this.#bring(space);
+    await write(this.#parts, [[this.#parts.list.prefix + space, true]]);
+    return this.#shown(space);
+  }
+
+  /** Puts a space on the device, as the one that was opened last. */
+  async #bring(space: string): Promise<void> {
+    const { local, foundation } = this.#parts;
+    const state = local.prefixes.get(space);
+    if (state === undefined && !this.#syncsAll) await this.#makeRoom();
+    if (state === undefined) await local.follow(space);
+    // This only changes the order, so a full storage is no reason to fail. A space that is too
+    // large would be downloaded again.
+    else if (state !== "too-large") await local.follow(space).catch(failureOf);
+    foundation.prefer(space);
+  }
+
+  /** The copy has its prefixes in the order in which they were last followed. */
+  async #makeRoom(): Promise<void> {
+    const opened = [...this.#parts.local.prefixes.keys()].filter((each) =>
+      this.#followed.has(each),
+    );
+    let count = opened.length;
+    for (const space of opened) if (count >= OPENED_MAX && (await this.#release(space))) count--;
+  }
+
+  /** @returns `false` if the space has work that is not settled */
+  async #release(space: string): Promise<boolean> {
+    const { local, foundation } = this.#parts;
+    const isGone = await foundation.unfollowSettled(space);
+    if (isGone) await unfollowMembership(local, space);
+    return isGone;
+  }
+
+  async #shown(space: string): Promise<Space> {
+    await this.#reconcile([space]);
     const followed = this.#followed.get(space);
     if (followed !== undefined) return followed.now;
     // The list was closed or has changed meanwhile, or the copy was destroyed.
     if (this.#parts.foundation.closed.aborted) throw new ClosedError("The local copy is closed");
-    return new SpaceNow(this.#parts, new Roster(this.#parts, spaceKeyOf(space) as SpaceKey));
+    return new SpaceNow(this.#parts, new Roster(this.#parts, checkSpace(space)));
   }
 
   async #unlist(space: string, writes: readonly Write[]): Promise<void> {
-    const entry = this.#list + space;
+    const { list } = this.#parts;
     const series = writes[0]?.[0];
-    const all = [...writes, [entry, false] as const];
+    const all: Write[] = [...writes, [list.prefix + space, false]];
+    if (list.labelOf(space) !== undefined) all.push([labelKey(list.prefix, space), remove]);
     const inSeries = all.map(([key, value]): Write => [key, value, { series }]);
     await write(this.#parts, inSeries, { usesReserve: true });
-    await this.#reconcile(entry);
+    await this.#reconcile([space]);
   }
 
   /**
-   * Follows or unfollows a space. Only `false` unfollows, because an absent entry may have been
-   * lost.
+   * Makes the copy, `all` and `off` agree with the list about these spaces. Only `false` in the
+   * list takes a space away, because an absent entry may have been lost.
    */
-  #reconcile(entry: string): Promise<void> {
-    const { local, foundation } = this.#parts;
-    const key = spaceKeyOf(entry.slice(this.#list.length));
-    const holds = (flag: boolean): boolean => {
-      const value = { tag: ValueTag.msgpack, bytes: packValue(flag) };
-      return foundation.peek(entry).some((each) => isSameValue(each.value, value));
-    };
+  #reconcile(given: readonly string[], follows: boolean = this.#syncsAll): Promise<void> {
+    const { local, list } = this.#parts;
     return this.#inTurn(async () => {
-      if (key?.path !== "") return;
-      if (holds(true)) await this.#follow(key);
-      else if (holds(false) && (local.prefixes.has(key.space) || this.#followed.has(key.space)))
-        await this.#unfollow(key);
+      const [listed, left]: [string[], string[]] = [[], []];
+      for (const space of new Set(given)) {
+        const isKnown = this.#followed.has(space) || this.#off.has(space);
+        if (list.has(space) ?? isKnown) listed.push(space);
+        else if (isKnown || (local.prefixes.has(space) && list.has(space) === false))
+          left.push(space);
+      }
+      for (const space of left) await this.#forget(space);
+      if (follows) await this.#followAll(listed);
+      for (const space of listed) {
+        if (local.prefixes.has(space)) await this.#showOnDevice(space);
+        else this.#showOff(space);
+      }
+      if (listed.length === 0 && left.length === 0) return;
+      this.off = [...this.#off.values()].sort(byPrefix);
+      this.#publish();
+      this.#adjust();
     });
   }
 
@@ -151,85 +235,78 @@ class UserSpaces implements Spaces {
     return turn;
   }
 
-  async #follow(key: SpaceKey): Promise<void> {
+  /** A space that does not fit into the copy stays off, and is tried again at the next start. */
+  async #followAll(spaces: readonly string[]): Promise<void> {
     const { local, foundation } = this.#parts;
-    const { space } = key;
+    const missing = spaces.filter((space) => !local.prefixes.has(space));
+    const fitting = missing.slice(0, PREFIXES_MAX - local.prefixes.size);
+    if (fitting.length > 0) await foundation.follow(fitting).catch(failureOf);
+  }
+
+  async #showOnDevice(space: string): Promise<void> {
+    const { local, foundation, list } = this.#parts;
     // The user may have joined again, on another device.
     if (local.prefixes.get(space) === "denied") foundation.retry();
-    if (this.#followed.has(space)) return;
-    if (!local.prefixes.has(space)) await local.follow(space);
-    const roster = await this.#rosterOf(key);
-    if (this.#isClosed) return;
-    const unsubscribe = local.subscribe(space + MEMBERS, (reads) => {
-      for (const read of reads) roster.keys.add(read.key);
-      this.#refresh([followed]);
-    });
-    const followed = { roster, unsubscribe, now: new SpaceNow(this.#parts, roster) };
+    const known = this.#followed.get(space);
+    if (known !== undefined && known.now.label !== list.labelOf(space)) known.renew();
+    if (known !== undefined || this.#isClosed) return;
+    const followed = new Followed(this.#parts, checkSpace(space), () => this.#publish());
+    await followed.read();
+    if (this.#isClosed) return followed.stop();
     this.#followed.set(space, followed);
-    this.#refresh([]);
-    this.#adjust(followed);
+    this.#off.delete(space);
   }
 
-  async #rosterOf(key: SpaceKey): Promise<Roster> {
-    const roster = new Roster(this.#parts, key);
-    for await (const entry of this.#parts.local.entries(key.space + MEMBERS))
-      roster.keys.add(entry.key);
-    return roster;
-  }
-
-  async #unfollow({ space }: SpaceKey): Promise<void> {
-    this.#followed.get(space)?.unsubscribe();
+  #showOff(space: string): void {
+    this.#followed.get(space)?.stop();
     this.#followed.delete(space);
-    this.#refresh([]);
-    await this.#unfollowMembership(space);
-    await this.#parts.local.unfollow(space);
+    this.#off.set(space, { prefix: space, label: this.#parts.list.labelOf(space) });
   }
 
-  /** While a space is too large, the copy follows its members and invitations on their own. */
-  #adjust(followed: Followed): void {
+  async #forget(space: string): Promise<void> {
     const { local } = this.#parts;
-    const { space } = followed.roster.key;
-    const state = local.prefixes.get(space);
-    const ofMembers = local.prefixes.get(space + MEMBERS);
-    if (followed.states === `${state} ${ofMembers}`) return;
-    followed.states = `${state} ${ofMembers}`;
-    const carryOut = async (): Promise<void> => {
-      if (!this.#followed.has(space) || local.prefixes.get(space) !== state) return;
-      if (state === "current" || state === "denied") return this.#unfollowMembership(space);
-      if (state !== "too-large") return;
-      // After a removal, the device must ask for the space itself to find it denied.
-      if (ofMembers === "denied") return local.follow(space);
-      for (const prefix of membershipOf(space))
-        if (!local.prefixes.has(prefix)) await local.follow(prefix);
-    };
-    // The copy may have no room for more prefixes.
-    this.#inTurn(carryOut).catch(() => undefined);
+    this.#followed.get(space)?.stop();
+    this.#followed.delete(space);
+    this.#off.delete(space);
+    this.#publish();
+    await unfollowMembership(local, space);
+    if (local.prefixes.has(space)) await local.unfollow(space);
   }
 
-  async #unfollowMembership(space: string): Promise<void> {
-    const { local } = this.#parts;
-    for (const prefix of membershipOf(space))
-      if (local.prefixes.has(prefix)) await local.unfollow(prefix);
-  }
-
-  #refreshStale(): void {
-    const all = [...this.#followed.values()];
-    const stale = all.filter(
-      ({ now, roster }) =>
-        now.state !== roster.state() || now.role !== now.members.get(roster.user),
+  /** Any tab may have opened or dropped a space, or its download may have ended. */
+  #statusChanged(): void {
+    const [before, now] = [this.#prefixes, this.#parts.local.prefixes];
+    this.#prefixes = now;
+    const moved = [...before.keys(), ...now.keys()].filter(
+      (prefix) => before.has(prefix) !== now.has(prefix),
     );
-    if (stale.length > 0) this.#refresh(stale);
-    for (const each of all) this.#adjust(each);
+    const known = moved.filter((space) => this.#followed.has(space) || this.#off.has(space));
+    if (known.length > 0) this.#reconcile(known, false).catch(failureOf);
+    const stale = [...this.#followed.values()].filter(({ isStale }) => isStale);
+    for (const each of stale) each.renew();
+    if (stale.length > 0) this.#publish();
+    if (before !== now) this.#adjust();
   }
 
-  #refresh(changed: readonly Followed[]): void {
-    for (const each of changed) each.now = new SpaceNow(this.#parts, each.roster);
-    const all = [...this.#followed.values()].map(({ now }) => now);
-    this.all = all.sort((a, b) => (a.prefix < b.prefix ? -1 : 1));
+  /** It fails if the copy has no room for more prefixes. */
+  #adjust(): void {
+    this.#inTurn(async () => {
+      for (const each of this.#followed.values()) await each.adjust().catch(failureOf);
+    }).catch(failureOf);
+  }
+
+  #publish(): void {
+    this.all = [...this.#followed.values()].map(({ now }) => now).sort(byPrefix);
     for (const listener of this.#listeners) queueMicrotask(listener);
   }
 }
 
-function membershipOf(space: string): string[] {
-  return [space + MEMBERS, space + INVITATIONS];
+function checkSpace(prefix: string): SpaceKey {
+  const key = typeof prefix === "string" ? spaceKeyOf(prefix) : undefined;
+  if (key?.path === "") return key;
+  throw new InvalidOptionError('Pass the prefix of a space, such as "spaces/{app:ann/acme}/"');
+}
+
+function byPrefix(a: { readonly prefix: string }, b: { readonly prefix: string }): number {
+  return a.prefix < b.prefix ? -1 : 1;
 }

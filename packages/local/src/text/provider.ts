@@ -107,6 +107,7 @@ class Provider implements DocProvider {
 
   constructor(local: Local, prefix: string, doc: Y.Doc) {
     const foundation = foundationOf(local);
+    foundation.prefer(prefix);
     this.#local = local;
     this.#prefix = prefix;
     this.#doc = doc;

@@ -1,7 +1,7 @@
 /** End users with devices and spaces. Everything ends with the test. */
 import { expect } from "vitest";
 import type { LocalOptions } from "../../src/index.js";
-import { type MemberRole, openSpaces, type Space } from "../../src/spaces.js";
+import { type MemberRole, openSpaces, type Space, type SpacesOptions } from "../../src/spaces.js";
 import type { startIssuer } from "./issuer.js";
 import { eventually, openLinked } from "./world.js";
 
@@ -11,11 +11,11 @@ export async function personOf(
   sub: string,
   issuer: Issuer,
   [port = 0]: readonly number[],
-  more: Partial<LocalOptions> = {},
+  { sync, ...more }: Partial<LocalOptions> & Pick<SpacesOptions, "sync"> = {},
 ) {
   const options = { token: issuer.token(sub), prefixes: [`users/${sub}/`], ...more };
   const device = await openLinked(port, options);
-  const spaces = await openSpaces(device.local, { list: `users/${sub}/spaces/` });
+  const spaces = await openSpaces(device.local, { list: `users/${sub}/spaces/`, sync });
   const find = ({ prefix }: Pick<Space, "prefix">) =>
     spaces.all.find((each) => each.prefix === prefix);
   return {

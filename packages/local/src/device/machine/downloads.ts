@@ -25,6 +25,9 @@ import { type PageAnswer, Pages } from "./pages.js";
 const GROUPS = 8;
 /** A download waits, with what it has, while later ones go first. So many may have begun. */
 const DOWNLOADS_MAX = 4;
+/** A copy takes downloads until it has as much as so many full pulls, and then only small ones. */
+const COPY_PULLS_MAX = 2;
+const SMALL_PULLS = 1 / 128;
 
 interface Download {
   readonly pull: Pull;
@@ -138,7 +141,7 @@ export class Downloads {
 
   #answered(download: Download, { hasDevices, hello }: Connection, answer: PageAnswer): void {
     const { pull } = download;
-    const { config, meta, wallMs } = this.#core;
+    const { meta, wallMs } = this.#core;
     download.isBusy = false;
     if (answer.type === "disconnected" || !this.#all.includes(download)) return;
     if (answer.type === "error") return this.#failed(download, answer.failure);
@@ -147,13 +150,22 @@ export class Downloads {
     this.#backoff.reset();
     if (reply.type === "readReply") pull.fill(reply);
     else pull.take(reply, hasDevices ? hello.run : undefined, reply.timeMs ?? timeOf(meta, wallMs));
-    const prefix = pull.findTooLarge(config.pullBytesMax);
+    const prefix = pull.findTooLarge(this.#bytesMax());
     if (prefix === undefined) return;
     download.isBusy = true;
     this.#core.store(
       (delta) => refuse(delta, { prefix, state: "too-large", atMs: wallMs }),
       () => (download.isBusy = false),
     );
+  }
+
+  /** How much a download may hold. The copy is in memory, so all of them together have a limit. */
+  #bytesMax(): number {
+    const { config, state } = this.#core;
+    const { pullBytesMax } = config;
+    const stored = state.rows.pages.reduce((sum, [, { bytes }]) => sum + bytes.length, 0);
+    const room = COPY_PULLS_MAX * pullBytesMax - stored;
+    return Math.min(pullBytesMax, Math.max(room, SMALL_PULLS * pullBytesMax));
   }
 
   #failed(download: Download, failure: Failure): void {
