@@ -940,6 +940,9 @@ importers:
       '@vclock/toolkit':
         specifier: workspace:*
         version: link:../toolkit
+      fractional-indexing:
+        specifier: 4.0.0
+        version: 4.0.0
       happy-dom:
         specifier: 'catalog:'
         version: 21.0.4
@@ -4007,6 +4010,10 @@ packages:
 
   fractional-indexing@3.4.0:
     resolution: {integrity: sha512-8J3glhz2rrpKG6KmI7wmJo3zH1VjeOpN+vTJSw1fOyO+Viqq3zX6/5NGh6oaZB2qIAYdOYuu5Dz9xp4faOO0Pg==}
+    engines: {node: ^14.13.1 || >=16.0.0}
+
+  fractional-indexing@4.0.0:
+    resolution: {integrity: sha512-Nr2P1Yyaj2sy1Qdt/wI3GcByxrUdbSKg5+cGvw8f18hT2SkQt6V72iOjBpk7IO3UkzBsdlGRs2a4z6dLrJprgw==}
     engines: {node: ^14.13.1 || >=16.0.0}
 
   fresh@0.5.2:
@@ -8593,6 +8600,8 @@ snapshots:
       package-manager-detector: 1.9.0
 
   fractional-indexing@3.4.0: {}
+
+  fractional-indexing@4.0.0: {}
 
   fresh@0.5.2: {}
 
