@@ -25,10 +25,10 @@ const commentsIn = (space: string) =>
   collection(local, `${space}comments/`, { schema: CommentSchema });
 const currentSpaces = (): number => spaces.all.filter(({ state }) => state === "current").length;
 
-async function open(name: string, { subject, token }: Account): Promise<void> {
+async function open(name: string, { subject, token, sync }: Account): Promise<void> {
   const own = `users/${subject}/`;
   local = await openLocal({ name, servers: `ws://${location.host}`, token, prefixes: [own] });
-  spaces = await openSpaces(local, { list: `${own}spaces/` });
+  spaces = await openSpaces(local, { list: `${own}spaces/`, sync });
 }
 
 function untilSpaces(isDone: () => boolean): Promise<void> {
@@ -85,6 +85,10 @@ export const device: object = {
   synced: (count: number) =>
     timeOf(() => untilSpaces(() => currentSpaces() === count).then(() => local.synced())),
   currentSpaces,
+  async openSpaces(prefixes: readonly string[]) {
+    for (const prefix of prefixes) await spaces.open(prefix);
+  },
+  expectOff: (count: number) => expectCount(spaces.off, count),
   /** @returns the mean time of a question */
   ask: (space: string, questions: readonly Question[], results: number) =>
     meanTimeOf(questions.length, async (at) => {

@@ -7,6 +7,7 @@ import { type Cell, figure } from "../results/table.js";
 import { isWanted } from "../systems/start.js";
 import { packageVersion } from "../systems/system.js";
 import { arrival, firstSync, reload } from "../year/downloads.js";
+import { manySpaces, OPENED } from "../year/many-spaces.js";
 import { FINDINGS_PER_INSPECTION, FULL, QUICK, ROOMS } from "../year/projects.js";
 import { edits, LISTS, queries } from "../year/queries.js";
 import { type Case, Scene } from "../year/scene.js";
@@ -17,6 +18,7 @@ const CASES: Readonly<Record<string, Case>> = {
   "first-sync": firstSync,
   arrival,
   reload,
+  spaces: manySpaces,
 };
 
 export const year: Benchmark = {
@@ -30,7 +32,8 @@ export const year: Benchmark = {
 - **An edit** changes one field of a finding that ${LISTS} live queries of the largest collection show. Half of them are sorted. In the account of ${figure(FULL.few)} records, that collection has ${FULL.few - FULL.open}.
 - **A new device** opens an empty copy, and subscribes to the findings and comments of the open space as soon as the user's list has that space. The first sync ends when all spaces are current.
 - **Another user's edit** is made in the open space, just after the largest space has begun to download.
-- **The reload** comes when the link has carried half of the bytes of a first sync. At best, the other half is left.`,
+- **The reload** comes when the link has carried half of the bytes of a first sync. At best, the other half is left.
+- **With ${figure(FULL.manySpaces)} spaces,** the device syncs only the ${OPENED} that it has opened. The other user has only these. **Start** begins in a reloaded page, and ends when it shows the open space. **Memory** is the growth of the JavaScript heap and of array buffers, after a sync and a garbage collection.`,
   run: (run) =>
     withChromium(run.workspace, async (launch) => {
       const { settings } = run;

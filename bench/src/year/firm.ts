@@ -77,6 +77,7 @@ export class Firm {
       space: project.prefix,
       members: { [`app:${subject}`]: "writer" },
       list: "users/{sub}/spaces/",
+      label: `Project ${project.prefix.slice(-6, -2)}`,
     });
   }
 

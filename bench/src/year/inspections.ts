@@ -25,6 +25,8 @@ export interface Project {
 export interface Account {
   readonly subject: string;
   readonly token: string;
+  /** The option of `openSpaces`. */
+  readonly sync?: "opened";
 }
 
 /** The queries that both vclock and Dexie answer. */

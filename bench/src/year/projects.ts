@@ -11,10 +11,26 @@ export interface Sizes {
   readonly open: number;
   /** The records of the account that edits are compared with. */
   readonly few: number;
+  /** The spaces of the user who opens only some. */
+  readonly manySpaces: number;
 }
 
-export const FULL: Sizes = { records: 40_000, spaces: 50, large: 10_000, open: 330, few: 1_000 };
-export const QUICK: Sizes = { records: 1_000, spaces: 5, large: 500, open: 30, few: 130 };
+export const FULL: Sizes = {
+  records: 40_000,
+  spaces: 50,
+  large: 10_000,
+  open: 330,
+  few: 1_000,
+  manySpaces: 1_000,
+};
+export const QUICK: Sizes = {
+  records: 1_000,
+  spaces: 5,
+  large: 500,
+  open: 30,
+  few: 130,
+  manySpaces: 20,
+};
 
 /** The spaces of all accounts. */
 export interface Projects {
@@ -24,6 +40,8 @@ export interface Projects {
   readonly others: readonly Project[];
   /** Takes the place of `large` in the account with few records. */
   readonly small: Project;
+  /** No device opens them, so they need no records. */
+  readonly idle: readonly Project[];
 }
 
 /** Each is in the titles of one finding in so many. */
@@ -40,7 +58,7 @@ export function roomOf(at: number): string {
   return `room ${100 + (at % ROOMS)}`;
 }
 
-export function spaceOf(owner: string, at: number): string {
+function spaceOf(owner: string, at: number): string {
   return `spaces/{${owner}/${at.toString(16).padStart(16, "0")}}/`;
 }
 
@@ -66,6 +84,9 @@ export function projectsOf(owner: string, sizes: Sizes): Projects {
       mixed(2 + at, Math.floor((rest + at) / count)),
     ),
     open: mixed(sizes.spaces, sizes.open),
+    idle: Array.from({ length: sizes.manySpaces }, (_, at) =>
+      onlyFindings(sizes.spaces + 1 + at, 0),
+    ),
   };
 }
 
