@@ -4,6 +4,7 @@
  *
  * @packageDocumentation
  */
+import { isSameData } from "@vclock/protocol/internal";
 import type { Data, Entry, ReadResult } from "@vclock/sdk";
 import {
   type DependencyList,
@@ -198,12 +199,14 @@ function useList(
   query: Query,
   dependencies: DependencyList,
 ): RecordList<unknown> {
-  const { id, after, limit, reverse, where, orderBy, deleted, includeInvalid } = query;
+  const { id, after, limit, reverse, where, orderBy, locale, deleted, includeInvalid } = query;
   // The records of an earlier query may stay only if they are of the same kind. A component may
   // make its collection anew in each render.
   const kind = [collection?.table.store, collection?.prefix, id, !deleted, !includeInvalid];
   const order = typeof orderBy === "function" || orderBy;
-  const inputs = [...kind, after, limit, reverse, where === undefined, order, ...dependencies];
+  const start = useSameData(query.startAfter);
+  const options = [after, start, limit, reverse, where === undefined, order, locale];
+  const inputs = [...kind, ...options, ...dependencies];
   const [shown, show] = useState<{
     kind: DependencyList;
     inputs: DependencyList;
@@ -224,6 +227,14 @@ function useList(
   }, inputs);
   if (shown === undefined || !isSame(shown.kind, kind)) return NOT_READ;
   return { records: shown.records, isComplete: shown.isComplete && isSame(shown.inputs, inputs) };
+}
+
+/** Keeps the earlier object while a component makes an equal one in each render. */
+function useSameData<Value>(value: Value): Value {
+  const [kept, keep] = useState(value);
+  if (isSameData(kept, value)) return kept;
+  keep(value);
+  return value;
 }
 
 /** Subscribes to a query, and to the download of its prefix. @returns ends both */

@@ -36,7 +36,7 @@ export function versionsOf(meta: Meta, row: Row, nowMs: number): readonly Stored
 }
 
 /** Whether a row is of the usual kind, which listings handle faster: one version without a TTL. */
-function isLasting({ versions, changes }: Row): boolean {
+export function isLasting({ versions, changes }: Row): boolean {
   return changes.length === 0 && versions.length === 1 && versions[0]?.expiresAtMs === undefined;
 }
 

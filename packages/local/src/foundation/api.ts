@@ -13,7 +13,7 @@ import type { Range } from "../device/key-order.js";
 import type { LostRole } from "../rules/spaces/review.js";
 import type { Undone } from "../device/outbox/traces.js";
 import type { Outcome } from "../device/outbox/tracking.js";
-import type { Page } from "../query/reader.js";
+import type { KeyVersions, Page } from "../query/reader.js";
 import type { UnloadNotes } from "../storage/unload-notes.js";
 
 export interface Foundation extends Transactional {
@@ -41,6 +41,10 @@ export interface Foundation extends Transactional {
   beforeClose(job: () => Promise<void>): () => void;
   /** Whether a layer has edits that the device could not store. They count as unsaved. */
   setUnstored(layer: object, hasEdits: boolean): void;
+  /** Like `page`, but faster: without the contexts, which only a change needs. */
+  pageOfVersions(range: Range, limit: number): Promise<Page<KeyVersions>>;
+  /** Waits until reads and the feed show the transactions so far, as `page` does. */
+  stored(): Promise<void>;
   /** The values that a key shows now, without the app's schema. */
   peek(key: string): readonly ShownVersion[];
   /** The pending changes of a key that no majority has confirmed yet, oldest first. */

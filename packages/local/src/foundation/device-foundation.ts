@@ -15,7 +15,7 @@ import { type Undone, undoneIn } from "../device/outbox/traces.js";
 import { lease, unfollow } from "../device/prefixes.js";
 import { StateChanges } from "../device/state.js";
 import { versionsOf } from "../device/view.js";
-import { type Page, Reader } from "../query/reader.js";
+import { type KeyVersions, type Page, Reader } from "../query/reader.js";
 import { listLost, resendVersions } from "../rules/lost.js";
 import { cancelEdit, findErasedEdit } from "../rules/records/cancel-edit.js";
 import { cancelDelete } from "../rules/records/cancel-delete.js";
@@ -131,6 +131,11 @@ export class DeviceFoundation implements Foundation {
   async page(range: Range, limit: number): Promise<Page> {
     await this.stored();
     return this.reader.page(range, limit);
+  }
+
+  async pageOfVersions(range: Range, limit: number): Promise<Page<KeyVersions>> {
+    await this.stored();
+    return this.reader.pageOfVersions(range, limit);
   }
 
   peek(key: string): readonly ShownVersion[] {

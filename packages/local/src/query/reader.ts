@@ -1,13 +1,13 @@
 /** Turns the state into the SDK's results, for reads, listings and subscriptions. */
 import { CausalContext } from "@vclock/clock";
 import { TIMEOUT_MS_MAX, ValueTag, type Version as WireVersion } from "@vclock/protocol";
-import { isWithin } from "@vclock/protocol/internal";
+import { isWithin, unpacked } from "@vclock/protocol/internal";
 import { decodeVersion, type Entry, type ReadResult, type Version } from "@vclock/sdk";
 import { isEqual, unref, type Values } from "@vclock/sdk/internal";
 import { merged, type Pair, type Range, within } from "../device/key-order.js";
 import { type Meta, timeOf } from "../device/meta.js";
 import { type StoredVersion, NO_ROW, type Row, type Source } from "../device/state.js";
-import { contextOf, isSameValue, versionsOf } from "../device/view.js";
+import { contextOf, isLasting, isSameValue, versionsOf } from "../device/view.js";
 import { pacer } from "./pacer.js";
 
 /** A long listing looks at the time after so many keys, and pauses if it has taken so long. */
@@ -30,10 +30,13 @@ interface Moment {
 }
 
 /** Keys from one moment. If there may be more, `after` is where they start. */
-export interface Page {
-  readonly reads: readonly ReadResult<unknown>[];
+export interface Page<Read = ReadResult<unknown>> {
+  readonly reads: readonly Read[];
   readonly after: string | undefined;
 }
+
+/** The part of a read that is enough to show a key. A change also needs its context. */
+export type KeyVersions = Pick<ReadResult<unknown>, "key" | "versions">;
 
 export class Reader {
   readonly #shown: Shown;
@@ -155,6 +158,21 @@ export class Reader {
     return { reads, after: reads[limit - 1]?.key };
   }
 
+  /** Like `page`, but several times as fast, because most keys get no context and no result. */
+  async pageOfVersions(range: Range, limit: number): Promise<Page<KeyVersions>> {
+    if (this.#values.codec.options.schema !== undefined) return this.page(range, limit);
+    const moment = this.#now(true);
+    const isShown = isWithin(this.#prefixes, range.prefix);
+    const reads: KeyVersions[] = [];
+    for (const pair of this.#shown.state.rows.range(range)) {
+      const key = pair[0];
+      if (!isShown && !isWithin(this.#prefixes, key)) continue;
+      const read = plainRead(key, pair[1]) ?? (this.#read(pair, moment) as KeyVersions);
+      if (read.versions.length > 0 && reads.push(read) === limit) return { reads, after: key };
+    }
+    return { reads, after: undefined };
+  }
+
   watch(prefix: string, watcher: (rows: Rows) => void): () => void {
     this.#watchers.set(watcher, prefix);
     return () => void this.#watchers.delete(watcher);
@@ -189,6 +207,17 @@ export class Reader {
       for (const timer of expiries.values()) clearTimeout(timer);
     };
   }
+}
+
+/** The read of a usual row, with one synced value and no TTL; `undefined` for any other. */
+function plainRead(key: string, row: Row): KeyVersions | undefined {
+  const stored = row.versions[0] as StoredVersion;
+  if (!isLasting(row) || stored.value.tag !== ValueTag.msgpack) return undefined;
+  const { dot, writtenAtMs, user } = stored;
+  const value = unpacked(stored.value);
+  if (value === undefined || writtenAtMs === undefined) return undefined;
+  const version = { type: "value", value, dot, writtenAt: new Date(writtenAtMs), user };
+  return { key, versions: [version as Version<unknown>] };
 }
 
 /** Without a schema there are no promises, and making one for each item would be slow. */

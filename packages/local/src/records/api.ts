@@ -12,8 +12,8 @@ export interface CollectionOptions<T, Input = T> {
   /** Describes the fields, without `id`. It must accept its own output. */
   readonly schema: RecordSchema<T, Input>;
   /**
-   * Converts what older apps have stored, before the schema sees it. It runs on every read, and a
-   * record can have both old and new fields.
+   * Converts what older apps have stored, before the schema sees it. It runs before each run of
+   * the schema, and a record can have both old and new fields.
    */
   readonly upgrade?: ((stored: Record<string, unknown>) => object) | undefined;
   /** How concurrent edits of a field combine. By default, they conflict. */
@@ -122,16 +122,26 @@ export interface RecordQuery<T> {
   readonly id?: string | undefined;
   /** Selects the records for which it returns `true`. It must not be asynchronous. */
   readonly where?: ((record: StoredRecord<T>) => boolean) | undefined;
-  /** Start after this id, in the direction of the listing. */
+  /**
+   * Start after this record, such as the last one of the previous page. Its place follows from the
+   * values that it has, even if the stored record has changed or gone since.
+   */
+  readonly startAfter?: { readonly id: string } | undefined;
+  /** Like `startAfter`, with an id. It does not work with `orderBy`. */
   readonly after?: string | undefined;
   readonly limit?: number | undefined;
   /** Through a client, only with `orderBy`. */
   readonly reverse?: boolean | undefined;
   /**
    * Sorts by a field, or by the result of a function: a string, number, boolean or date, or an
-   * array of these. Missing values come last. It reads all records, and does not work with `after`.
+   * array of these. Missing values come last. It looks at all records, even with a `limit`.
    */
   readonly orderBy?: (keyof T & string) | ((record: StoredRecord<T>) => unknown) | undefined;
+  /**
+   * A language tag, such as `"fr"`. `orderBy` then sorts strings as that language does, and not by
+   * their code units.
+   */
+  readonly locale?: string | undefined;
   /** Selects the deleted records that can be restored, in place of the others. */
   readonly deleted?: boolean | undefined;
   /**

@@ -24,15 +24,18 @@ import { openDraft } from "./draft/draft.js";
 import { takeOverNotes } from "./draft/handover.js";
 import { FieldsView } from "./model/fields.js";
 import { EditBase, tick } from "./model/edit-base.js";
-import { type Listener, LiveQuery } from "./live.js";
+import { listRecords } from "./list.js";
+import { LiveQuery } from "./live.js";
 import { mergedVersions } from "./model/parts.js";
-import { checkQuery, ordered, type Query, readPage, select, unordered } from "./query.js";
+import { checkQuery, type Query, select } from "./query.js";
 import { earlierChanges, isRecursion } from "./model/schema.js";
-import { checkId, readRecord, type Stored } from "./model/stored.js";
+import { checkId, readRecord, readRecordsWith, type Stored } from "./model/stored.js";
 import { type Table, tableOf, warnOfPlaceholder } from "./model/table.js";
 import { resolveTarget, type Target } from "./infer/target.js";
 import { inferUpdate } from "./infer/update.js";
 import { resolve } from "./write/update.js";
+
+export type Listener = (records: readonly AnyRecord[], isComplete: boolean) => void;
 
 /**
  * The records under a prefix, in a local copy or through a client of the SDK. The call reads
@@ -143,21 +146,8 @@ export class Records {
     return select(this.table, {}, await readRecord(store, prefix, id), readAt);
   }
 
-  async *list(query: Query = {}): AsyncGenerator<AnyRecord, void, undefined> {
-    checkQuery(this.table, query);
-    if (query.orderBy !== undefined) {
-      const records: AnyRecord[] = [];
-      for await (const record of this.list(unordered(query))) records.push(record);
-      return yield* ordered(records, query);
-    }
-    let left = query.limit ?? Infinity;
-    for await (const stored of this.#all(query)) {
-      if (query.stopsAt?.(stored.id)) return;
-      const record = await select(this.table, query, stored, tick());
-      if (record === undefined) continue;
-      yield record;
-      if (--left === 0) return;
-    }
+  list(query: Query = {}): AsyncGenerator<AnyRecord, void, undefined> {
+    return listRecords(this.table, query);
   }
 
   conflicts(): AsyncGenerator<AnyRecord, void, undefined> {
@@ -166,7 +156,7 @@ export class Records {
   }
 
   async *invalid(): AsyncGenerator<InvalidRecord, void, undefined> {
-    for await (const stored of this.#all({})) {
+    for await (const stored of this.#all()) {
       const invalid = (await decode(this.table, stored, { readAt: tick() }))?.invalid;
       if (invalid !== undefined) yield invalid;
     }
@@ -193,7 +183,7 @@ export class Records {
   }
 
   async purge(): Promise<void> {
-    for await (const { id, state } of this.#all({}))
+    for await (const { id, state } of this.#all())
       if (state === "deleted" && !isForeign(this.table, id)) await apply([purge(this.table, id)]);
   }
 
@@ -217,32 +207,27 @@ export class Records {
     checkQuery(this.table, given);
     if (given.stopsAt !== undefined)
       throw new InvalidOptionError("stopsAt works only with list", { hint: "Use where or limit." });
-    const query = { ...given };
-    if (query.orderBy === undefined) return new LiveQuery(this.table, query, listener);
-    let shown: readonly AnyRecord[] | undefined;
-    // Any record may come first, so a part of the collection says nothing.
-    return new LiveQuery(this.table, unordered(query), (all, isComplete) => {
-      if (!isComplete) return;
-      const records = ordered(all, query);
-      if (shown?.length === records.length && shown.every((each, at) => each === records[at]))
-        return;
-      shown = records;
-      listener([...records], true);
-    });
+    return new LiveQuery(this.table, { ...given }, (hits, isComplete) =>
+      listener(
+        hits.map((hit) => hit.record),
+        isComplete,
+      ),
+    );
   }
 
-  async *#all(query: Query): AsyncGenerator<Stored, void, undefined> {
-    if (query.id === undefined && isRecursion(this.table)) return;
+  async *#all(): AsyncGenerator<Stored, void, undefined> {
+    const { store, prefix, defaults } = this.table;
+    if (isRecursion(this.table)) return;
     const pace = pacer();
-    await earlierChanges(this.table, recordsPrefix(this.prefix));
-    for (let { after } = query; ;) {
-      const { records, isLast } = await readPage(this.table, query, after);
-      for (const stored of records) {
+    await earlierChanges(this.table, recordsPrefix(prefix));
+    for (let after: string | undefined; ;) {
+      const page = await readRecordsWith(store, prefix, { after }, [...defaults.keys()]);
+      for (const stored of page.records) {
         yield stored;
         await pace();
       }
-      if (isLast) return;
-      after = records.at(-1)?.id;
+      if (page.isLast) return;
+      after = page.records.at(-1)?.id;
     }
   }
 }

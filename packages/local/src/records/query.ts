@@ -1,17 +1,14 @@
-/**
- * Which records a query selects, and in which order. There are no indexes: for
- * `{ where: (todo) => !todo.done, limit: 20 }`, records are decoded in the order of their keys
- * until 20 have matched. With `orderBy`, all are read first.
- */
-import { type Fields, own } from "@vclock/protocol/internal";
+/** The options of a query, and which records it selects. `order.ts` has their order. */
+import { copyOf, type Fields, isFields } from "@vclock/protocol/internal";
 import { InvalidOptionError } from "@vclock/sdk";
 import { checkCount } from "@vclock/sdk/internal";
 import { checkOptions } from "../check-options.js";
 import type { RecordQuery } from "./api.js";
-import { type AnyRecord, decode } from "./model/decode.js";
-import type { EditBase } from "./model/edit-base.js";
+import type { Entry } from "./cache/entry.js";
+import { type AnyRecord, decode, type Decoded } from "./model/decode.js";
+import { EditBase } from "./model/edit-base.js";
 import { rescueAfterRead } from "./write/rescue.js";
-import { checkId, compareIds, readRecordsWith, type Stored } from "./model/stored.js";
+import { checkId, type Span, type Stored } from "./model/stored.js";
 import { type Table, warn, warnOfPath } from "./model/table.js";
 
 export interface Query extends RecordQuery<Fields> {
@@ -24,9 +21,11 @@ export function checkQuery(table: Table, query: Query): void {
     "id",
     "where",
     "after",
+    "startAfter",
     "limit",
     "reverse",
     "orderBy",
+    "locale",
     "deleted",
     "includeInvalid",
     "stopsAt",
@@ -42,42 +41,73 @@ export function checkQuery(table: Table, query: Query): void {
     throw new InvalidOptionError("where must be a function, such as (todo) => !todo.done");
   if (limit !== undefined) checkCount(limit, "limit");
   for (const each of [id, after]) if (each !== undefined) checkId(each);
+  if (query.startAfter !== undefined) checkStart(query);
+  if (query.locale !== undefined) checkLocale(query);
   if (orderBy === undefined) return;
   if (typeof orderBy !== "string" && typeof orderBy !== "function")
     throw new InvalidOptionError("orderBy must be the name of a field, or a function");
   if (typeof orderBy === "string")
     warnOfPath(table, "orderBy", orderBy, "Pass a function that returns the nested value.");
-  const hint = "To get more records, raise the limit.";
+  const hint = "Pass the last record of the previous page as startAfter.";
   if (after !== undefined)
     throw new InvalidOptionError("after does not work with orderBy", { hint });
 }
 
-/** The next records that a query has to look at, in the order of their keys. */
-export function readPage(
-  { store, prefix, defaults }: Table,
-  { id, reverse, limit, where, deleted }: Query,
-  after: string | undefined,
-): ReturnType<typeof readRecordsWith> {
-  // A filter may need any number of records to reach its limit.
-  const span = { id, reverse, after, limit: where === undefined && !deleted ? limit : undefined };
-  return readRecordsWith(store, prefix, span, [...defaults.keys()]);
+function checkStart({ startAfter, after, orderBy }: Query): void {
+  if (after !== undefined) throw new InvalidOptionError("Pass either startAfter or after");
+  // With only an id, the record would sort among those that lack the value, and the page be empty.
+  const isRecord =
+    isFields(startAfter) &&
+    (orderBy === undefined || Object.keys(startAfter).length > 1 || EditBase.of(startAfter));
+  if (!isRecord)
+    throw new InvalidOptionError("startAfter must be the whole last record of the previous page");
+  checkId(startAfter.id);
 }
 
-/** The record, if the query selects it. */
+function checkLocale({ locale, orderBy }: Query): void {
+  if (orderBy === undefined) throw new InvalidOptionError("locale works only with orderBy");
+  try {
+    if (typeof locale === "string") return void new Intl.Collator(locale);
+  } catch {
+    // It gets the same error as a value of another type.
+  }
+  throw new InvalidOptionError(`locale must be a language tag such as "fr", not ${String(locale)}`);
+}
+
+/** The records that a query has to look at. With `orderBy`, any of them may come first. */
+export function spanOf(query: Query): Span {
+  const { id, after, startAfter, reverse, limit, where, deleted, orderBy } = query;
+  if (orderBy !== undefined) return { id };
+  // A filter may need any number of records to reach its limit.
+  const needed = where === undefined && !deleted ? limit : undefined;
+  return { id, reverse, after: after ?? startAfter?.id, limit: needed };
+}
+
+/** Decodes one record without the cache. @returns the record, if the query selects it */
 export async function select(
   table: Table,
-  { where, deleted, includeInvalid, neverWrites = table.neverWrites }: Query,
+  query: Query,
   stored: Stored,
   readAt: number,
   earlier?: EditBase,
 ): Promise<AnyRecord | undefined> {
-  if (!neverWrites) rescueAfterRead(table, stored);
-  const decoded = await decode(table, stored, { readAt, earlier, deleted });
+  const decoded = await decode(table, stored, { readAt, earlier });
+  return selected(table, query, { toRescue: stored }, decoded);
+}
+
+/** @returns the record, if the query selects it. That of a shared entry is not for the app */
+export function selected(
+  table: Table,
+  { where, includeInvalid, neverWrites = table.neverWrites }: Query,
+  { toRescue }: Pick<Entry, "toRescue">,
+  decoded: Decoded | undefined,
+): AnyRecord | undefined {
+  if (toRescue !== undefined && !neverWrites) rescueAfterRead(table, toRescue);
   if (decoded === undefined) return undefined;
   const { record, invalid } = decoded;
   if (invalid === undefined || includeInvalid)
     return matches(table, where, record) ? record : undefined;
-  queueMicrotask(() => table.onInvalid(invalid));
+  queueMicrotask(() => table.onInvalid(copyOf(invalid)));
   return undefined;
 }
 
@@ -86,42 +116,4 @@ function matches(table: Table, where: Query["where"], record: AnyRecord): boolea
   const result: unknown = where ? where(record) : true;
   if (result instanceof Promise) warn(table, "where is asynchronous, so it selects every record.");
   return Boolean(result);
-}
-
-/** What a query with `orderBy` has to read. */
-export function unordered(query: Query): Query {
-  return { ...query, orderBy: undefined, reverse: undefined, limit: undefined };
-}
-
-export function ordered(
-  records: readonly AnyRecord[],
-  { orderBy, reverse, limit }: Query,
-): AnyRecord[] {
-  const rankOf =
-    typeof orderBy === "function" ? orderBy : (each: AnyRecord) => own(each, orderBy as string);
-  const sign = reverse ? -1 : 1;
-  return records
-    .map((record) => ({ record, rank: rankOf(record) }))
-    .sort((a, b) => compare(a.rank, b.rank, sign) || sign * compareIds(a.record.id, b.record.id))
-    .slice(0, limit)
-    .map(({ record }) => record);
-}
-
-/** Strings are in the order of their code units, as fractional indexes need. */
-function compare(a: unknown, b: unknown, sign: number): number {
-  if (isMissing(a) || isMissing(b)) return Number(isMissing(a)) - Number(isMissing(b));
-  if (Array.isArray(a) && Array.isArray(b)) {
-    for (const at of a.keys()) {
-      const order = at < b.length ? compare(a[at], b[at], sign) : 0;
-      if (order !== 0) return order;
-    }
-    return sign * (a.length - b.length);
-  }
-  // Values of different types need some order too, or the sort would be inconsistent.
-  const [x, y] = typeof a === typeof b ? [a as string, b as string] : [typeof a, typeof b];
-  return sign * (Number(x > y) - Number(x < y));
-}
-
-function isMissing(value: unknown): boolean {
-  return value === undefined || value === null || Number.isNaN(value);
 }

@@ -17,7 +17,7 @@ import { authorField } from "./authors.js";
 import { contentOf, exists, FieldsView, isField, versionsOf, onlyFields } from "./fields.js";
 import { EditBase } from "./edit-base.js";
 import { check } from "./schema.js";
-import type { Stored } from "./stored.js";
+import type { Readable } from "./stored.js";
 import type { Table } from "./table.js";
 import { isSame } from "./values.js";
 
@@ -32,6 +32,8 @@ export interface Decoded {
 interface Reading {
   /** A tick from before the read. */
   readonly readAt: number;
+  /** The time of the read, from which its TTLs count; by default now. */
+  readonly readAtMs?: number;
   /** The previous form of the same subscription. */
   readonly earlier?: EditBase | undefined;
   /** Whether to decode only a record that is deleted. */
@@ -43,8 +45,8 @@ const INCOMPLETE = "It is incomplete: an edit has outlived a delete, or an inser
 /** Never throws for what another user has stored. @returns `undefined` if there is no record */
 export async function decode(
   table: Table,
-  stored: Stored,
-  { readAt, earlier, deleted = false }: Reading,
+  stored: Readable,
+  { readAt, readAtMs, earlier, deleted = false }: Reading,
 ): Promise<Decoded | undefined> {
   const { id, state, deletes } = stored;
   const isBroken = state === "broken" && !exists(table, stored);
@@ -69,7 +71,7 @@ export async function decode(
     ...shown,
     ...authorField(table, id),
     ...(conflicts.size > 0 && { $conflicts: Object.fromEntries(conflicts) }),
-    ...(deleted && { $deleted: deletionOf(deletes) }),
+    ...(deleted && { $deleted: deletionOf(deletes, readAtMs) }),
     ...(reason !== undefined && { $invalid: reason }),
   } as AnyRecord;
   const opened = { id, named, heads: stored.heads, shown, isChecked: reason === undefined };
@@ -78,6 +80,33 @@ export async function decode(
     record,
     invalid: reason === undefined ? undefined : { id, raw: copyOf(content), reason },
   };
+}
+
+/** A copy of a decoded record that the app may change, with an edit base of its own. */
+export function copyRecord(
+  table: Table,
+  shared: AnyRecord,
+  readAt: number,
+  earlier?: EditBase,
+): AnyRecord {
+  const { opened } = EditBase.of(shared) as EditBase;
+  const { id, $conflicts, $deleted, $invalid } = shared;
+  // `copyOf` alone would drop a property such as `user: undefined`.
+  const copyAll = (object: object): object => ({ ...object, ...copyOf(object) });
+  const record: Record<string, unknown> = {
+    id,
+    ...copyOf(opened.shown),
+    ...authorField(table, id),
+  };
+  if ($conflicts !== undefined) {
+    const fields = Object.entries($conflicts as Record<string, readonly object[]>);
+    record["$conflicts"] = Object.fromEntries(
+      fields.map(([name, all]) => [name, all.map(copyAll)]),
+    );
+  }
+  if ($deleted !== undefined) record["$deleted"] = copyAll($deleted);
+  if ($invalid !== undefined) record["$invalid"] = $invalid;
+  return new EditBase(table, opened, readAt, earlier).attachTo(record as AnyRecord);
 }
 
 /**
@@ -126,10 +155,10 @@ export function fieldVersion<V>(version: RecordVersion, value: V): FieldVersion<
   return { value, user, writtenAt: copyOf(writtenAt), pending: "pending" in version };
 }
 
-function deletionOf(deletes: readonly RecordVersion[]): Deletion {
+function deletionOf(deletes: readonly RecordVersion[], readAtMs = Date.now()): Deletion {
   const { user, writtenAt, pending } = fieldVersion(deletes[0] as RecordVersion, true);
   const ttlMs = Math.max(...deletes.map((each) => (each as { ttlMs?: number }).ttlMs ?? Infinity));
-  const expiresAt = ttlMs < Infinity ? new Date(Date.now() + ttlMs) : undefined;
+  const expiresAt = ttlMs < Infinity ? new Date(readAtMs + ttlMs) : undefined;
   return { user, writtenAt, pending, expiresAt };
 }
 

@@ -126,7 +126,7 @@ export class EditBase {
 
   /** @param earlier the previous base of the same subscription or draft */
   constructor(table: Table, opened: Opened, readAt: number, earlier?: EditBase) {
-    this.opened = new PackedOpened(opened);
+    this.opened = opened instanceof PackedOpened ? opened : new PackedOpened(opened);
     this.readAt = readAt;
     this.#table = table;
     this.#series = earlier ? earlier.#series : { saves: undefined };

@@ -17,7 +17,7 @@ import {
   type VersionsByField,
 } from "@vclock/protocol/internal";
 import { mergedVersions, parsePartName, type PartKind, type StoredField } from "./parts.js";
-import type { Stored } from "./stored.js";
+import type { Readable } from "./stored.js";
 import type { Table } from "./table.js";
 
 type Parts = Map<string, readonly RecordVersion[]>;
@@ -27,12 +27,12 @@ export function unstored(value: unknown): RecordVersion {
   return { type: "value", value, dot: undefined as unknown as Dot };
 }
 
-export function exists(table: Table, stored: Stored): boolean {
+export function exists(table: Table, stored: Readable): boolean {
   return isWholeRecord(stored) || table.defaults.has(stored.id);
 }
 
 /** The versions that count. A delete resets a record with defaults. */
-export function versionsOf(table: Table, stored: Stored): VersionsByField {
+export function versionsOf(table: Table, stored: Readable): VersionsByField {
   return stored.state === "deleted" && table.defaults.has(stored.id) ? new Map() : stored.versions;
 }
 

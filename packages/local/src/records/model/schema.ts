@@ -138,8 +138,10 @@ function validate(table: Table, input: unknown): Result | Promise<Result> {
     runs &&
     oldest &&
     (Date.now() < runs.failsUntilMs || Date.now() > oldest.startMs + DEADLINE_MS)
-  )
+  ) {
+    table.onAsync?.();
     throw overdue(runs);
+  }
   const outer = running;
   const run = { table, isRecursive: false };
   running = run;

@@ -15,15 +15,20 @@ import {
   utf8Length,
 } from "@vclock/protocol/internal";
 import { InvalidKeyError, type ReadResult } from "@vclock/sdk";
-import { compareKeys, type Transactional } from "../../foundation/index.js";
+import { compareKeys, type KeyVersions, type Page, type Range } from "../../foundation/index.js";
 
 const PAGE_KEYS = 1_000;
 /** A guess, for the size of a page. */
 const KEYS_PER_RECORD = 8;
 
 export type Stored = AssembledRecord<ReadResult<unknown>>;
+/** A record without the contexts of its keys. It can be shown, but no change can be planned. */
+export type Readable = AssembledRecord<KeyVersions>;
+
 /** A store, or a transaction. */
-type Source = Pick<Transactional, "page">;
+interface Source<Read = ReadResult<unknown>> {
+  page(range: Range, limit: number): Promise<Page<Read>>;
+}
 
 /** Which records to read. */
 export interface Span {
@@ -34,23 +39,27 @@ export interface Span {
   readonly limit?: number | undefined;
 }
 
-interface RecordPage {
-  readonly records: readonly Stored[];
+interface RecordPage<Read extends KeyVersions> {
+  readonly records: readonly AssembledRecord<Read>[];
   readonly isLast: boolean;
 }
 
 /** The next records of a span. All keys of one record are read from the same state. */
-export async function readRecords(source: Source, prefix: string, span: Span): Promise<RecordPage> {
+export async function readRecords<Read extends KeyVersions>(
+  source: Source<Read>,
+  prefix: string,
+  span: Span,
+): Promise<RecordPage<Read>> {
   const { id, after, reverse, limit = Infinity } = span;
   const keysMax = Math.min(KEYS_PER_RECORD * (limit + 1), PAGE_KEYS);
   const range = { prefix: id === undefined ? recordsPrefix(prefix) : headKey(prefix, id), reverse };
   let from = after === undefined ? after : (reverse ? headKey : endOfRecord)(prefix, after);
-  const groups: { readonly id: string; readonly reads: ReadResult<unknown>[] }[] = [];
+  const groups: { readonly id: string; readonly reads: Read[] }[] = [];
   do {
     const page = await source.page({ ...range, after: from }, keysMax);
     for (const read of page.reads) {
       const own = recordIdOf(prefix, read.key);
-      if (own === undefined || read.type === "absent") continue;
+      if (own === undefined || read.versions.length === 0) continue;
       // The keys of a record follow each other.
       const last = groups.at(-1);
       if (last?.id === own) last.reads.push(read);
@@ -78,29 +87,29 @@ export async function readRecord(source: Source, prefix: string, id: string): Pr
 }
 
 /** The same, with the records of these ids even if they have no keys. */
-export async function readRecordsWith(
-  source: Source,
+export async function readRecordsWith<Read extends KeyVersions>(
+  source: Source<Read>,
   prefix: string,
   span: Span,
   ids: readonly string[],
-): Promise<RecordPage> {
+): Promise<RecordPage<Read>> {
   const page = await readRecords(source, prefix, span);
   const { records, isLast } = page;
   const compare = (a: string, b: string): number => compareIds(a, b) * (span.reverse ? -1 : 1);
   const isMissing = (id: string): boolean =>
     (span.id ?? id) === id &&
     (span.after === undefined || compare(id, span.after) > 0) &&
-    (isLast || compare(id, (records.at(-1) as Stored).id) < 0) &&
+    (isLast || compare(id, (records.at(-1) as Readable).id) < 0) &&
     !records.some((each) => each.id === id);
-  const missing = ids
-    .filter(isMissing)
-    .map((id) => assembleRecord<ReadResult<unknown>>(prefix, id, []));
+  const missing = ids.filter(isMissing).map((id) => assembleRecord<Read>(prefix, id, []));
   if (missing.length === 0) return page;
   return { records: [...records, ...missing].sort((a, b) => compare(a.id, b.id)), isLast };
 }
 
 /** The order of the keys of two records. */
 export function compareIds(a: string, b: string): number {
+  // The closing brace matters only if one id is the start of the other.
+  if (a.length === b.length) return compareKeys(a, b);
   return compareKeys(headKey("", a), headKey("", b));
 }
 

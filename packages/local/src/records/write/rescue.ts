@@ -16,7 +16,7 @@ import {
 import { onAbort } from "@vclock/sdk/internal";
 import { failureOf, type Foundation, type Transaction } from "../../foundation/index.js";
 import { isForeign } from "../model/authors.js";
-import { readRecord, type Stored } from "../model/stored.js";
+import { readRecord, type Readable, type Stored } from "../model/stored.js";
 import { type Table, warn } from "../model/table.js";
 import { toSequence } from "./requests.js";
 
@@ -76,7 +76,7 @@ function beforeWrite(earlier: Stored, written: Requests): Before {
 }
 
 /** Does not wait, and ignores a refusal: a reader need not be allowed to write. */
-export function rescueAfterRead(table: Table, stored: Stored): void {
+export function rescueAfterRead(table: Table, stored: Readable): void {
   if (stored.state !== "edited" || isForeign(table, stored.id)) return;
   const sighting = sightingOf(table, stored);
   const waitMs = Math.max(
@@ -91,7 +91,7 @@ export function rescueAfterRead(table: Table, stored: Stored): void {
   else rescueOnDevice(foundation, stored.key, waitMs);
 }
 
-function sightingOf({ store: source, foundation }: Table, { key, deletes }: Stored): Sighting {
+function sightingOf({ store: source, foundation }: Table, { key, deletes }: Readable): Sighting {
   const seen = sightings.get(source) ?? new Map<string, Sighting>();
   sightings.set(source, seen);
   // A restore can bring a delete back, and take its rescue away.
@@ -110,7 +110,7 @@ function rescueOnDevice(foundation: Foundation, head: string, waitMs: number): v
   const forget = onAbort(foundation.closed, cancel);
 }
 
-function rescueOnClient(table: Table, stored: Stored): void {
+function rescueOnClient(table: Table, stored: Readable): void {
   const before = { values: valuesOfRecord(stored), replaced: [] };
   void table.store
     .transact((transaction) => rescue(transaction, table, stored.id, before), [stored.key])
@@ -121,7 +121,7 @@ function rescueOnClient(table: Table, stored: Stored): void {
  * How long until the record has spent half of its time in the trash. After that nobody waits, so
  * that even a script that reads only once rescues it.
  */
-function untilHalfTime({ key, reads }: Stored): number {
+function untilHalfTime({ key, reads }: Readable): number {
   const times = (reads.get(key)?.versions ?? []).map(({ writtenAt, ttlMs = Infinity }) => {
     const ageMs = Date.now() - (writtenAt?.getTime() ?? Date.now());
     return (ttlMs - ageMs) / 2;
