@@ -4,7 +4,6 @@
  *
  * @packageDocumentation
  */
-import { isSameData } from "@vclock/protocol/internal";
 import type { Data, Entry, ReadResult } from "@vclock/sdk";
 import {
   type DependencyList,
@@ -16,7 +15,7 @@ import {
   useSyncExternalStore,
 } from "react";
 import type { Local, LocalStatus } from "./api.js";
-import { compareKeys, foundationOf } from "./foundation/index.js";
+import { compareKeys } from "./foundation/index.js";
 import type {
   LocalCollection,
   MaybeValidRecord,
@@ -24,6 +23,13 @@ import type {
   RecordQuery,
   StoredRecord,
 } from "./records/api.js";
+import type { RecordsAcrossSpaces } from "./records/across.js";
+import type {
+  CollectionAcrossSpaces,
+  InSpace,
+  LeftOutSpace,
+  QueryAcrossSpaces,
+} from "./records/across-api.js";
 import type { Records } from "./records/collection.js";
 import type { Query } from "./records/query.js";
 import { useUntilUnmount } from "./use-until-unmount.js";
@@ -143,7 +149,14 @@ export interface RecordList<Item> {
   readonly isComplete: boolean;
 }
 
-const NOT_READ: RecordList<never> = { records: undefined, isComplete: false };
+/** `leftOut` is not enumerable, because only a list across spaces has it once it is read. */
+const NOT_READ: RecordList<never> = Object.defineProperty(
+  { records: undefined, isComplete: false },
+  "leftOut",
+  { value: [] },
+);
+
+type Source = Records | RecordsAcrossSpaces;
 
 /**
  * The records of a query. `undefined` until the first read. A record is the same object until it
@@ -181,6 +194,12 @@ export function useRecordList<T, Input>(
   query: QueryWithInvalid<T>,
   dependencies?: DependencyList,
 ): RecordList<MaybeValidRecord<T>>;
+/** For the result of `acrossSpaces`. `leftOut` has the spaces whose records the list lacks. */
+export function useRecordList<T, Input>(
+  collection: CollectionAcrossSpaces<T, Input> | undefined,
+  query?: QueryAcrossSpaces<T>,
+  dependencies?: DependencyList,
+): RecordList<StoredRecord<InSpace<T>>> & { readonly leftOut: readonly LeftOutSpace[] };
 export function useRecordList<T, Input>(
   collection: LocalCollection<T, Input> | undefined,
   query?: RecordQuery<T>,
@@ -191,20 +210,24 @@ export function useRecordList(
   query: object = {},
   dependencies: DependencyList = [],
 ): RecordList<unknown> {
-  return useList(collection as Records | undefined, query, dependencies);
+  return useList(collection as Source | undefined, query, dependencies);
 }
 
 function useList(
-  collection: Records | undefined,
+  collection: Source | undefined,
   query: Query,
   dependencies: DependencyList,
 ): RecordList<unknown> {
   const { id, after, limit, reverse, where, orderBy, locale, deleted, includeInvalid } = query;
   // The records of an earlier query may stay only if they are of the same kind. A component may
   // make its collection anew in each render.
-  const kind = [collection?.table.store, collection?.prefix, id, !deleted, !includeInvalid];
+  const { store, prefix } = collection?.table ?? {};
+  const kind = [store, prefix, collection && spacesOf(collection), id, !deleted, !includeInvalid];
   const order = typeof orderBy === "function" || orderBy;
-  const start = useSameData(query.startAfter);
+  // A component may make an equal object in each render.
+  const start = JSON.stringify(query.startAfter, (_, value: unknown) =>
+    typeof value === "bigint" ? `${value}` : value,
+  );
   const options = [after, start, limit, reverse, where === undefined, order, locale];
   const inputs = [...kind, ...options, ...dependencies];
   const [shown, show] = useState<{
@@ -212,51 +235,59 @@ function useList(
     inputs: DependencyList;
     records: readonly unknown[];
     isComplete: boolean;
+    leftOut: readonly LeftOutSpace[] | undefined;
   }>();
   useEffect(() => {
     if (collection === undefined) return undefined;
-    return watchList(collection, query, (records, isRead, isComplete) =>
+    return watchList(collection, query, ({ records, isRead, leftOut }, isComplete) =>
       show((before) => {
         // A list that shrinks while it is read again would lose its scroll position.
         const kept = before && isSame(before.kind, kind) ? before : undefined;
         if (isRead || records.length > (kept?.records.length ?? 0))
-          return { kind, inputs, records, isComplete };
+          return { kind, inputs, records, isComplete, leftOut };
         return kept?.isComplete ? { ...kept, isComplete } : before;
       }),
     );
   }, inputs);
   if (shown === undefined || !isSame(shown.kind, kind)) return NOT_READ;
-  return { records: shown.records, isComplete: shown.isComplete && isSame(shown.inputs, inputs) };
+  const { records, leftOut } = shown;
+  const isComplete = shown.isComplete && isSame(shown.inputs, inputs);
+  return { records, isComplete, ...(leftOut && { leftOut }) };
 }
 
-/** Keeps the earlier object while a component makes an equal one in each render. */
-function useSameData<Value>(value: Value): Value {
-  const [kept, keep] = useState(value);
-  if (isSameData(kept, value)) return kept;
-  keep(value);
-  return value;
+function spacesOf(collection: Source): object | undefined {
+  return "spaces" in collection ? collection.spaces : undefined;
+}
+
+/** What a subscription has delivered. */
+interface Delivery {
+  readonly records: readonly unknown[];
+  /** Whether these are all that the copy has now, and no step of a long list. */
+  readonly isRead: boolean;
+  readonly leftOut: readonly LeftOutSpace[] | undefined;
 }
 
 /** Subscribes to a query, and to the download of its prefix. @returns ends both */
 function watchList(
-  collection: Records,
+  collection: Source,
   query: Query,
-  listener: (records: readonly unknown[], isRead: boolean, isComplete: boolean) => void,
+  listener: (delivery: Delivery, isComplete: boolean) => void,
 ): () => void {
   const local = collection.table.local as Local;
-  let last: { records: readonly unknown[]; isRead: boolean } | undefined;
-  let isLoaded = hasLoaded(local, collection.prefix);
-  const report = (): void => last && listener(last.records, last.isRead, last.isRead && isLoaded);
-  const live = collection.live((records, isRead) => {
-    last = { records, isRead };
+  let last: (Delivery & { readonly isComplete: boolean }) | undefined;
+  let isLoaded = hasLoaded(collection);
+  const report = (): void => last && listener(last, last.isComplete && isLoaded);
+  const live = collection.live((records, isComplete, leftOut?: readonly LeftOutSpace[]) => {
+    // A query across spaces delivers no steps.
+    last = { records, isRead: isComplete || leftOut !== undefined, isComplete, leftOut };
     report();
   }, query);
   const check = async (): Promise<void> => {
-    if (isLoaded === hasLoaded(local, collection.prefix)) return;
+    if (isLoaded === hasLoaded(collection)) return;
     // The records of the download are stored by now, but the query may not have read them.
     await Promise.resolve();
     await live.settled();
-    isLoaded = hasLoaded(local, collection.prefix);
+    isLoaded = hasLoaded(collection);
     report();
   };
   const stopEvents = local.onEvent(() => void check());
@@ -268,9 +299,12 @@ function watchList(
 }
 
 /** A denied prefix has nothing more to load, and nor has a copy without servers. */
-function hasLoaded(local: Local, prefix: string): boolean {
-  if (!foundationOf(local).hasServers) return true;
-  const { prefixes } = local;
+function hasLoaded(collection: Source): boolean {
+  const { prefix, foundation } = collection.table;
+  if (!foundation?.hasServers) return true;
+  const { prefixes } = collection.table.local as Local;
+  // The user's list of spaces may be among those that are loading.
+  if (spacesOf(collection)) return ![...prefixes.values()].includes("loading");
   const states = [...prefixes].filter(([own]) => prefix.startsWith(own)).map(([, state]) => state);
   return states.includes("current") || (states.length > 0 && states.every((is) => is === "denied"));
 }

@@ -141,12 +141,15 @@ export class Records {
 
   async get(id: string): Promise<AnyRecord | undefined> {
     const { store, prefix } = this.table;
-    await earlierChanges(this.table, headKey(prefix, checkId(id)));
+    const head = headKey(prefix, checkId(id));
+    this.table.foundation?.prefer(prefix);
+    await earlierChanges(this.table, head);
     const readAt = tick();
     return select(this.table, {}, await readRecord(store, prefix, id), readAt);
   }
 
   list(query: Query = {}): AsyncGenerator<AnyRecord, void, undefined> {
+    this.table.foundation?.prefer(this.prefix);
     return listRecords(this.table, query);
   }
 
@@ -207,6 +210,7 @@ export class Records {
     checkQuery(this.table, given);
     if (given.stopsAt !== undefined)
       throw new InvalidOptionError("stopsAt works only with list", { hint: "Use where or limit." });
+    this.table.foundation?.prefer(this.prefix);
     return new LiveQuery(this.table, { ...given }, (hits, isComplete) =>
       listener(
         hits.map((hit) => hit.record),

@@ -108,7 +108,12 @@ export class LiveQuery {
     this.#working = this.#work();
   }
 
-  /** Whether the listener has all changes that are stored, or gets them in the next microtask. */
+  /** The last result. The listener gets it a microtask later. */
+  get shown(): readonly Hit[] {
+    return this.#shown;
+  }
+
+  /** Whether that result has all changes that are stored. */
   get isSettled(): boolean {
     return this.#working === undefined;
   }

@@ -52,7 +52,12 @@ describe.each(["a copy", "a client"])("through %s", (store) => {
     await cards.delete(second[1], { forever: true });
     // A backend gets its position back as JSON.
     const third = await pageAfter(JSON.parse(JSON.stringify(second[1])) as { id: string });
-    expect([first, second, third].flat().map(({ id }) => id)).toEqual([..."123405"]);
+    expect(
+      [first, second, third]
+        .flat()
+        .map(({ id }) => id)
+        .join(""),
+    ).toBe("123405");
     expect(await all(cards.list({ startAfter: third[1] }))).toMatchObject([{ id: "6" }]);
   });
 

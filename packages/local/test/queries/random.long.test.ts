@@ -82,7 +82,7 @@ test.each(seeds)(
     const itemsOf = ({ local }: typeof ann) =>
       collection(local, PREFIX, { schema, ...options, undoMs: pick([150, 600_000]) });
     const records = () => itemsOf(ann) as unknown as Records;
-    await itemsOf(bob).insertMany(IDS.slice(10, 220).map((id) => ({ id, ...fields() })));
+    await itemsOf(bob).insertMany(IDS.slice(10, 220).map((id) => Object.assign(fields(), { id })));
     for (const each of [bob, ann]) await each.sync();
 
     const lives: { query: Query; shown?: readonly AnyRecord[]; stop: () => void }[] = [];

@@ -18,7 +18,7 @@ const DEADLINE_MS = 10_000;
 const PATIENCE_MS = 1_000;
 /** What the library or TanStack DB adds to a record, and the app may pass back with it. */
 const ANNOTATIONS =
-  /^\$(?:author|conflicts|deleted|invalid|synced|origin|key|collectionId|hasPendingWrites)$/;
+  /^\$(?:author|conflicts|deleted|invalid|space|synced|origin|key|collectionId|hasPendingWrites)$/;
 
 export interface Valid {
   readonly type: "valid";
