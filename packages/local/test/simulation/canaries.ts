@@ -29,6 +29,8 @@ import type { Hooks, World } from "./world.js";
 export interface Canary extends Hooks {
   /** The faults that every run has. */
   readonly needs?: readonly string[] | undefined;
+  /** How many random actions come before the scene. */
+  readonly steps?: number;
   /** The scene that every run ends with. */
   readonly scene?: Scene | undefined;
   /** Replaces a method of the machine. @returns undoes that */

@@ -57,8 +57,17 @@ export class Edge {
   readonly #world: World;
   readonly #uploads = new Map<string, Uploads>();
 
+  #isDelayed: (request: ClientRequest, user: string) => boolean = () => false;
+  readonly #delayed: (() => void)[] = [];
+
   constructor(world: World) {
     this.#world = world;
+  }
+
+  /** Sends the replies that were held back, and from now on holds back those to these requests. */
+  delay(isDelayed: (request: ClientRequest, user: string) => boolean): void {
+    this.#isDelayed = isDelayed;
+    for (const send of this.#delayed.splice(0)) send();
   }
 
   /** @returns `undefined` if the server is down */
@@ -94,6 +103,8 @@ export class Edge {
       const observe = history.arrived(asked, user);
       if (isWrite(asked) && asked.isKept === true) echo?.arrived(asked);
       const answer = (reply: ClientReply, isStanding = false): void => {
+        if (this.#isDelayed(asked, user))
+          return void this.#delayed.push(() => answer(reply, isStanding));
         observe(reply);
         if (reply.type === "errorReply" && reply.detail === "quota") this.overQuota.add(user);
         take(reply, isStanding);

@@ -73,7 +73,7 @@ export async function simulateDevices(
       await device.reopen();
     }
     world.isRough = true;
-    for (let step = 0; step < STEPS; step++) {
+    for (let step = 0; step < (canary.steps ?? STEPS); step++) {
       await disturb(world, edge, random.pick(devices), faults);
       await world.run(random.pick([0, 5, 20, 100, 100, 500, 2_500]));
     }

@@ -9,7 +9,7 @@ import type { Connector } from "../network/connector.js";
 import type { Core } from "../network/core.js";
 import { MessageSizer } from "../network/message-sizer.js";
 import { Stream } from "../machine/stream.js";
-import { firstMeta } from "../meta.js";
+import { firstMeta, type Meta } from "../meta.js";
 import { State } from "../state.js";
 import { type PageRequest, Pull } from "./pull.js";
 
@@ -70,6 +70,50 @@ describe("a comparison at a server that has moved on", () => {
     pull.take(replyAt(9, { digest: NO_VERSIONS }), "newer", 0);
     pull.take(replyAt(9), "newer", 0);
     expect(pull.page(1, false)).toMatchObject({ since: empty, wantsDigest: true });
+  });
+});
+
+describe("a download", () => {
+  const cut = { ...firstMeta("device"), copied: ["a/"], clock: upTo(3), runs: ["old"] };
+
+  /** A complete download at the clock 5, and the pull that joins it to a cut that has moved on. */
+  function joining(later: Partial<Meta>): Pull {
+    const state = new State(cut, RULES);
+    const download = new Pull({ state }, ["b/"]);
+    download.take(replyAt(5), "old", 0);
+    state.meta = { ...cut, ...later };
+    const pull = new Pull({ state }, ["a/", "b/"]);
+    pull.join(download);
+    return pull;
+  }
+
+  it("joins an older cut with one request", () => {
+    const pull = joining({ clock: upTo(4) });
+    expect(pull.page(1, false)).toMatchObject({ since: upTo(4), device: { prefixes: ["b/"] } });
+    pull.take(replyAt(6), "old", 0);
+    expect(pull.isComplete).toBe(true);
+  });
+
+  it("first catches up with a newer cut", () => {
+    const page = joining({ clock: upTo(7) }).page(1, false);
+    expect(page).toMatchObject({ prefix: "b/", since: upTo(5), session: upTo(7) });
+  });
+
+  it("is compared if the cut has met a new boot id meanwhile", () => {
+    const pull = joining({ runs: ["old", "new"] });
+    pull.take(replyAt(6), "new", 0);
+    expect(pull.page(1, false)).toMatchObject({ wantsDigest: true, device: { prefixes: ["b/"] } });
+  });
+
+  it("outlasts an install, but not a loss", () => {
+    const download = new Pull({ state: new State(cut, RULES) }, ["b/"]);
+    const later = [
+      { cuts: 9, clock: upTo(9) },
+      { resets: 1 },
+      { forks: [{ serial: 2, safe: empty }] },
+    ];
+    const areOver = later.map((fields) => download.isOfOtherHistory({ ...cut, ...fields }));
+    expect(areOver).toEqual([false, true, true]);
   });
 });
 
