@@ -22,6 +22,20 @@ export function compareKeys(a: string, b: string): number {
   return (a.codePointAt(at) ?? -1) - (b.codePointAt(at) ?? -1);
 }
 
+/**
+ * Tests whether other keys come before this one. It is faster than {@link compareKeys} for each.
+ */
+export function beforeTest(key: string): (other: string) => boolean {
+  return HIGH.test(key) ? (other) => compareKeys(other, key) < 0 : (other) => other < key;
+}
+
+/** Like `isWithin`, for many keys. The prefixes of spaces are many, but have few lengths. */
+export function withinTest(prefixes: readonly string[]): (key: string) => boolean {
+  const all = new Set(prefixes);
+  const lengths = [...new Set(prefixes.map(({ length }) => length))];
+  return (key) => lengths.some((length) => all.has(key.slice(0, length)));
+}
+
 export function byKey(a: Pair<unknown>, b: Pair<unknown>): number {
   return compareKeys(a[0], b[0]);
 }

@@ -3,9 +3,9 @@
  * are read get decoded.
  */
 import {
+  beforeTest,
   boundsOf,
   byKey,
-  compareKeys,
   firstWhere,
   merged,
   type Pair,
@@ -43,9 +43,10 @@ export class PagedMap<Value> {
     const recent = this.#recent.get(key);
     if (recent !== undefined) return recent[1];
     if (this.pages.length === 0) return this.none;
-    const at = firstWhere(this.pages, ([first]) => compareKeys(first, key) > 0);
+    const isBefore = beforeTest(key);
+    const at = firstWhere(this.pages, ([first]) => !isBefore(first) && first !== key);
     const pairs = this.pages[at - 1]?.[1].pairs ?? [];
-    const pair = pairs[firstWhere(pairs, ([each]) => compareKeys(each, key) >= 0)];
+    const pair = pairs[firstWhere(pairs, ([each]) => !isBefore(each))];
     return pair?.[0] === key ? pair[1] : this.none;
   }
 

@@ -295,9 +295,9 @@ export class StateChanges implements Patch {
     this.meta = { ...this.meta, ...fields };
   }
 
-  setRow(key: string, fields: Partial<Row>): void {
+  /** @param row the key's row now, if the caller has it */
+  setRow(key: string, fields: Partial<Row>, row: Row = this.row(key)): void {
     // Spreading takes several times as long, and a first sync sets every row.
-    const row = this.row(key);
     const { versions = row.versions, changes = row.changes, rejected = row.rejected } = fields;
     const { lost = row.lost, aliases = row.aliases } = fields;
     this.rows.set(key, { versions, changes, rejected, lost, aliases });

@@ -1,11 +1,11 @@
 /** `VC_DOWNLOAD_SEEDS=1000-1999` runs other seeds. @see SPEC.md D-20 */
-import { it } from "vitest";
+import { expect, it } from "vitest";
 import { Pull } from "../../src/device/cut/pull.js";
 import { Downloads } from "../../src/device/machine/downloads.js";
 import { type Canary, patch } from "./canaries.js";
 import { checkBeside, checkJoin } from "./downloads.js";
 import { simulateDevices } from "./run.js";
-import { expectCanary, testSeeds } from "./seeds.js";
+import { expectCanary, runSeeds, testSeeds } from "./seeds.js";
 
 const JOIN: Canary = { steps: 0, scene: checkJoin };
 const BESIDE: Canary = { steps: 0, scene: checkBeside };
@@ -17,6 +17,10 @@ testSeeds("a download joins the cut", { variable, long: "1-12", full: "1-300" },
 testSeeds("the cut stays current", { variable, long: "1-3", full: "1-30" }, (seed) =>
   simulateDevices(seed, BESIDE),
 );
+
+it("a rollback is noticed if the last push was for a prefix that is still loading", async () => {
+  expect((await runSeeds(251, 1, (seed) => simulateDevices(seed, JOIN))).failures).toEqual([]);
+});
 
 const joinsAsItIs = patch(
   Pull,

@@ -1,6 +1,7 @@
 /** What a complete pull would take away from the device's cut. @see SPEC.md D-10 */
 import { CausalContext, dotsEqual, formatDot, type NodeId, VersionVector } from "@vclock/clock";
-import { fingerprintOfValue, isWithin } from "@vclock/protocol/internal";
+import { fingerprintOfValue } from "@vclock/protocol/internal";
+import { withinTest } from "../key-order.js";
 import type { StoredVersion, StateChanges } from "../state.js";
 import { dotsOf, hasExpired, isSameValue } from "../view.js";
 import { firstLostCounters } from "./lost-dots.js";
@@ -24,11 +25,12 @@ export function compare(delta: StateChanges, pull: Pull, nowMs: number): Differe
   let isReused = pull.lacksWitness;
   const isLacking = (each: StoredVersion): boolean =>
     !hasExpired(each, nowMs) && !isIn(clock, each);
+  const isCopied = withinTest(meta.copied);
   const damaged = pull.isCheck ? damagedKeys(delta, pull) : undefined;
   for (const [key, fresh] of pull.overlay.rows) {
     if (damaged?.has(key)) continue;
     goesBack ||= pull.isMoved && delta.row(key).versions.some(isLacking);
-    if (!isWithin(meta.copied, key)) continue;
+    if (!isCopied(key)) continue;
     goesBack ||= !isLevel && returned(delta.row(key).versions, fresh, meta.seen).length > 0;
     isReused ||= pull.isExact && isUnexplained(delta, pull, key, nowMs);
   }

@@ -4,7 +4,7 @@ import type { Receipt } from "@vclock/protocol";
 import { isWithin } from "@vclock/protocol/internal";
 import { assert } from "../assert.js";
 import { resendFiles } from "../files/uploaded.js";
-import type { Pair } from "../key-order.js";
+import { type Pair, withinTest } from "../key-order.js";
 import { listActivePrefixes, timeOf } from "../meta.js";
 import { noticeRestore, type RestoreEvidence } from "../outbox/restore.js";
 import { edit } from "../outbox/edit.js";
@@ -105,6 +105,7 @@ function installRows(delta: StateChanges, { overlay, prefixes, runs: more }: Pul
   if (more.size > 0) delta.setMeta({ runs: [...runs, ...more].slice(-RUNS_MAX) });
   if (ahead.length > 0) delta.setMeta({ ahead: ahead.filter(({ dot }) => !clock.covers(dot)) });
   const edited = delta.editedKeys();
+  const isPulled = withinTest(prefixes);
   const replaced: Pair<Row>[] = [];
   for (const [key, versions] of overlay.rows) {
     const row = delta.row(key);
@@ -113,8 +114,8 @@ function installRows(delta: StateChanges, { overlay, prefixes, runs: more }: Pul
       isSameVersion(version, old[at] as StoredVersion) &&
       (version.expiresAtMs ?? version.parts) === undefined;
     if (old.length !== versions.length || !versions.every(isKept)) {
-      if (copied.length > 0 && isWithin(prefixes, key)) replaced.push([key, row]);
-      delta.setRow(key, { versions });
+      if (copied.length > 0 && isPulled(key)) replaced.push([key, row]);
+      delta.setRow(key, { versions }, row);
     }
     if (edited.has(key)) forgetFound(delta, key);
   }

@@ -5,8 +5,8 @@
  * @see SPEC.md D-5, D-10
  */
 import { VersionVector } from "@vclock/clock";
-import type { ChangesReply } from "@vclock/protocol";
-import { FEW_PREFIXES_MAX, isWithin, prefixesOf } from "@vclock/protocol/internal";
+import { type ChangesReply, partOf } from "@vclock/protocol";
+import { FEW_PREFIXES_MAX, prefixesOf, tagOf } from "@vclock/protocol/internal";
 import { install } from "../cut/install.js";
 import { Pull, type PullRequest } from "../cut/pull.js";
 import { listActivePrefixes, sessionOf, timeOf, type Witness } from "../meta.js";
@@ -395,7 +395,11 @@ export class Puller {
     const { timeMs, clock, receipts = [] } = reply;
     if (witness === undefined || timeMs === undefined || timeMs > witness.atMs + WITNESS_MS)
       return false;
-    const isVisible = witness.user === connection.hello.user && isWithin(prefixes, witness.key);
+    // In a site, the receipt is in the part of its key, which the request may not have reached.
+    const { parts, hello } = connection;
+    const reachesPart = (prefix: string): boolean =>
+      tagOf(prefix) === undefined || partOf(prefix, parts) === partOf(witness.key, parts);
+    const isVisible = witness.user === hello.user && prefixes.some(reachesPart);
     return (
       isVisible &&
       clock.covers(witness.dot) &&
