@@ -126,7 +126,7 @@ it.each([
   [{ "/comments/": { write: "author" } }, "must have a path such as"],
   [{ "issues/*/comments/": { write: "author" } }, "must have a path such as"],
   [{ "{sub}/": { write: "author" } }, "must have a path such as"],
-  [{ "+files/": { role: "admin" } }, "must have a path such as"],
+  [{ "+presence/": { role: "admin" } }, "must have a path such as"],
   [{ "members/": { role: "writer" } }, "roles alone decide"],
   [{ "spaces/comments/": { write: "author" } }, 'must not start with "spaces/"'],
   [{ "shared/": { role: "admin" } }, 'must not start with "shared/"'],

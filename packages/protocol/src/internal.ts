@@ -67,6 +67,7 @@ export { faultOf, type Need, roleNeeded } from "./spaces/check/changes.js";
 export * from "./spaces/check/check.js";
 export type * from "./spaces/check/steps.js";
 export * from "./spaces/check/stream.js";
+export * from "./spaces/file-keys.js";
 export * from "./spaces/fragments.js";
 export * from "./spaces/keys.js";
 export * from "./spaces/members.js";

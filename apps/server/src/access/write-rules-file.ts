@@ -1,5 +1,5 @@
 /** Finds mistakes in the write rules of an access file. A rule with one would protect nothing. */
-import { INVITATIONS, isFields, MEMBERS } from "@vclock/protocol/internal";
+import { FILES_PATH, INVITATIONS, isFields, MEMBERS } from "@vclock/protocol/internal";
 
 const RULES_MAX = 100;
 export const RULE_PATH_LENGTH_MAX = 200;
@@ -21,15 +21,21 @@ export function faultOfRules({ rules = {}, write = [], spaces }: Ruled): string 
   if (entries.length > 0 && bases.length === 0)
     return "rules needs spaces or write: rules restrict what users may write, and grant nothing";
   for (const [path, rule] of entries) {
-    const fault = faultOfPath(path, bases) ?? faultOfRule(rule);
+    const fault = faultOfPath(path, bases, spaces !== undefined) ?? faultOfRule(rule);
     if (fault !== undefined) return `rules[${JSON.stringify(path.slice(0, 64))}] ${fault}`;
   }
   return undefined;
 }
 
-function faultOfPath(path: string, bases: readonly string[]): string | undefined {
-  if (path.length > RULE_PATH_LENGTH_MAX || !PATH.test(path))
-    return `must have a path such as "comments/": up to ${RULE_PATH_LENGTH_MAX} characters with a slash at the end, no / or + at the start, and no braces, * or spaces`;
+function faultOfPath(
+  path: string,
+  bases: readonly string[],
+  hasSpaces: boolean,
+): string | undefined {
+  const isOfFiles = path.startsWith(FILES_PATH);
+  if (isOfFiles && !hasSpaces) return "needs spaces: it is a rule for the files of a space";
+  if (path.length > RULE_PATH_LENGTH_MAX || !PATH.test(isOfFiles ? path.slice(1) : path))
+    return `must have a path such as "comments/": up to ${RULE_PATH_LENGTH_MAX} characters with a slash at the end, no / or + at the start except in ${FILES_PATH}, and no braces, * or spaces`;
   if (path.startsWith(MEMBERS) || path.startsWith(INVITATIONS))
     return `must have another path: roles alone decide who writes ${MEMBERS} and ${INVITATIONS}`;
   const repeated = bases.find((base) => base !== "" && path.startsWith(base));

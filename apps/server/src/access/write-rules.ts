@@ -4,9 +4,12 @@
  *
  * @see SPEC.md A-8
  */
-import type { ClientRequest } from "@vclock/protocol";
+import type { ClientRequest, Value } from "@vclock/protocol";
 import {
+  authorOfFileKey,
   authorOfKey,
+  FILES_PATH,
+  isDeleteMark,
   isWeaker,
   isWithin,
   isWrite,
@@ -56,8 +59,9 @@ export function rulingOf(user: User, key: string, isDelete: boolean): Ruling | u
   const match = matchOf(user, key);
   if (match === undefined) return undefined;
   const { base, path, rule } = match;
-  const author = authorOfKey(key.slice(base.length + path.length));
-  const { role, who } = demandOf(rule, user.name, author, isDelete);
+  const { role, who } = path.startsWith(FILES_PATH)
+    ? demandOfFile(rule, user.name, authorOfFileKey(key), isDelete)
+    : demandOf(rule, user.name, authorOfKey(key.slice(base.length + path.length)), isDelete);
   const what = `${user.name} may not ${isDelete ? "delete" : "write"} ${JSON.stringify(key)}`;
   const summary = `${JSON.stringify(path)} ${who}`;
   const ownRole = roleOutsideSpaces(user, key);
@@ -92,8 +96,12 @@ function rulingsOf(user: User, request: ClientRequest): Map<string, Ruling> | un
     const ruling = isDelete && rulings?.has(key) ? undefined : rulingOf(user, key, isDelete);
     if (ruling !== undefined) (rulings ??= new Map()).set(key, ruling);
   };
-  add(request.key, request.type === "delete");
-  for (const { key, value } of request.others ?? []) add(key, value === undefined);
+  // A device deletes a file by an update of its index, which an admin must be able to make.
+  const deletes = (key: string, value: Value | undefined): boolean =>
+    value === undefined || isDeleteMark(key, value);
+  const isUpdate = request.type === "update";
+  add(request.key, !isUpdate || (request.add === undefined && deletes(request.key, request.value)));
+  for (const { key, value } of request.others ?? []) add(key, deletes(key, value));
   return rulings;
 }
 
@@ -108,25 +116,50 @@ function matchOf(user: User, key: string): Match | undefined {
       if (length <= 0 || length > RULE_PATH_LENGTH_MAX) continue;
       const path = key.slice(base.length, slash + 1);
       const rule = rules.byPath.get(path);
-      if (rule !== undefined) return { base, path, rule };
+      if (rule === undefined) continue;
+      const isOfSpace = spaceFor(user, key)?.area === base + FILES_PATH;
+      if (isOfSpace || !path.startsWith(FILES_PATH)) return { base, path, rule };
     }
   }
   return undefined;
 }
 
 function basesOf(user: User, key: string): string[] {
-  const space = spaceFor(user, key)?.space;
+  const found = spaceFor(user, key);
+  // The path of a file starts where the name of its space ends.
+  const space = found?.part === "files" ? found.area.slice(0, -FILES_PATH.length) : found?.space;
   const bases = space === undefined ? user.write : [space, ...user.write];
   return bases.filter((base) => key.startsWith(base));
 }
 
-/** @returns `who` completes the sentence "The rule …" */
+interface Demand {
+  readonly role: Role | undefined;
+  /** Completes the sentence "The rule …". */
+  readonly who: string;
+}
+
+/**
+ * Apps of earlier releases save files without an author. Refusing those would leave their photos on
+ * the device for good, so such a file stays open to writers. It must not open to readers as well.
+ */
+function demandOfFile(
+  rule: WriteRule,
+  user: string,
+  author: string | undefined,
+  isDelete: boolean,
+): Demand {
+  if (rule.write === undefined || author !== undefined)
+    return demandOf(rule, user, author, isDelete);
+  const role = rule.role === "admin" ? "admin" : "writer";
+  return { role, who: `needs the role ${role}, because the file has no author` };
+}
+
 function demandOf(
   { write, role = "writer" }: WriteRule,
   user: string,
   author: string | undefined,
   isDelete: boolean,
-): { readonly role: Role | undefined; readonly who: string } {
+): Demand {
   if (role === "backend") return { role: undefined, who: "allows only backends" };
   if (write === undefined || author === user) return { role, who: `needs the role ${role}` };
   const admins = isDelete ? ", and admins" : "";

@@ -72,6 +72,8 @@ export interface Meta {
   readonly fileSweeps?: readonly FileSweep[] | undefined;
   /** The list of `files/uploaded.ts`, oldest first. Earlier releases ignore it. */
   readonly filesUploaded?: readonly UploadedFile[] | undefined;
+  /** The prefixes of `files/kept.ts`. Earlier releases ignore it. */
+  readonly filesKept?: readonly string[] | undefined;
 }
 
 export interface UploadedFile extends Pick<FileJob, "file" | "owner"> {

@@ -16,9 +16,11 @@ export type FileRef = {
 
 export interface FilesOptions {
   /**
-   * The most that the cache keeps, beside the files that wait for their upload; default 100 MiB.
+   * The most that the cache holds, beside uploads that wait and kept files; default 100 MiB.
    */
   readonly cacheBytesMax?: number | undefined;
+  /** The most that `keep` stores, for all prefixes together; default 1 GiB. */
+  readonly keptBytesMax?: number | undefined;
 }
 
 /**
@@ -48,6 +50,28 @@ export interface PendingFile {
   readonly isFailed: boolean;
 }
 
+/** Whether the files of a prefix are available offline. Deleted files do not count. */
+export interface KeptFiles {
+  /** Whether the device has the data of the prefix, and every file that this data refers to. */
+  readonly isComplete: boolean;
+  readonly storedBytes: number;
+  readonly totalBytes: number;
+  readonly missing: readonly MissingFile[];
+}
+
+/** A file that the app keeps, and that would not be there offline. */
+export interface MissingFile {
+  readonly file: FileRef;
+  /**
+   * - `waiting`: it downloads, or waits for its turn or for the network.
+   * - `not-uploaded`: the device that saved it has not finished the upload.
+   * - `no-room`: the device is full, or the file is beyond `keptBytesMax`.
+   * - `failed`: it is damaged, or the user may not read it. `keep` tries it again.
+   */
+  readonly reason: "waiting" | "not-uploaded" | "no-room" | "failed";
+  readonly error: Failure | undefined;
+}
+
 /** The files of a local copy. They close with it. */
 export interface Files {
   /** The pending files of all tabs, oldest first. A new array after each change. */
@@ -69,6 +93,26 @@ export interface Files {
    * @returns a function that stops watching
    */
   watch(file: FileRef, listener: (state: FileState) => void): () => void;
+  /**
+   * Downloads the files that the values of a prefix refer to, now and later, and keeps them on the
+   * device. That holds in all tabs and after a reload, until `unkeep` or until the copy stops
+   * syncing the prefix. It resolves without waiting for a server: `kept` has the progress.
+   *
+   * @param prefix has the references, as `space.prefix` does
+   * @throws {InvalidKeyError} if the copy does not sync the prefix
+   */
+  keep(prefix: string): Promise<void>;
+  /** Leaves the files of a prefix to the cache. */
+  unkeep(prefix: string): Promise<void>;
+  /** The state of each prefix that is kept. A new map after each change. */
+  readonly kept: ReadonlyMap<string, KeptFiles>;
+  /** Calls the listener when `kept` changes. @returns removes the listener */
+  onKept(listener: (kept: ReadonlyMap<string, KeptFiles>) => void): () => void;
+  /**
+   * The user who has saved a file in a space, such as `app:ann`. Only a write rule makes the
+   * servers check that. Other files, and those of earlier releases, have no author.
+   */
+  authorOf(file: FileRef): string | undefined;
   /** Removes the file from this device now, and from the servers in the background. */
   delete(file: FileRef): Promise<void>;
   /** Tries a failed upload or delete again. */

@@ -16,6 +16,8 @@ export interface Download {
   /** The slices that have arrived of each chunk. A `Blob` for each would be slow in browsers. */
   readonly chunks: Uint8Array[][];
   readonly signal: AbortSignal;
+  /** Whether it counts only if the device can store the file. */
+  readonly isKept?: boolean;
   readonly onProgress?: (loadedBytes: number) => void;
 }
 

@@ -72,7 +72,9 @@ export class Fetcher {
       forget();
       ended.abort();
     });
-    if (outcome.type === "ready") await this.#cache.cache(file, outcome.blob);
+    if (outcome.type !== "ready") return outcome;
+    if (download.isKept) await this.#cache.keep(file, outcome.blob);
+    else await this.#cache.cache(file, outcome.blob);
     return outcome;
   }
 }

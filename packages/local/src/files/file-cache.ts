@@ -1,4 +1,4 @@
-/** The files that are on this device: those that wait for their upload, and a bounded cache. */
+/** The files that are on this device: uploads that wait, kept files, and a bounded cache. */
 import { ClosedError, StoreFullError } from "@vclock/sdk";
 import {
   failureOf,
@@ -10,13 +10,22 @@ import {
   type StoredFile,
 } from "../foundation/index.js";
 import type { FileRef } from "./api.js";
-import { hashOf } from "./layout.js";
+import { hashOf, roomOf } from "./layout.js";
 
-/** Each file counts as at least this size, so that the number of files is bounded too. */
-const FILE_BYTES_MIN = 16 * 1024;
+/** Knows which files the app keeps for use offline. */
+export interface Kept {
+  /** Until this resolves, it may not know them all. */
+  scanned(): Promise<void>;
+  /** The storage has these files. */
+  listed(names: readonly string[]): void;
+  spares(name: string): boolean;
+  /** Stops sparing at least this much. @returns `false` if the app keeps no files */
+  makeRoom(bytes: number): boolean;
+}
 
 export class FileCache {
   cacheBytesMax: number = 100 * 1024 * 1024;
+  kept: Kept | undefined;
   readonly #foundation: Foundation;
   readonly #queue: FileQueue;
   readonly #storage: FileStorage;
@@ -39,7 +48,7 @@ export class FileCache {
   }
 
   /**
-   * Stores a new file, and then its job. If the storage is full, it clears the cache and retries.
+   * Stores a new file, and then its job. If the storage is full, it makes room and retries.
    */
   async add(file: FileRef, blob: Blob, addJob: () => Promise<void>): Promise<void> {
     const name = this.#nameOf(file);
@@ -47,8 +56,10 @@ export class FileCache {
     const write = (): Promise<void> =>
       guarded(this.#storage.write(name, blob, this.#foundation.now().wallMs + newFileMs));
     try {
-      await write().catch(async (error: unknown) => {
+      await this.#writeMakingRoom(write).catch(async (error: unknown) => {
         if (!(error instanceof StoreFullError)) throw error;
+        // Ann's new photo exists nowhere else. A kept file can be downloaded again.
+        if (!this.kept?.makeRoom(2 * file.size)) throw error;
         await this.trim(0);
         await write();
       });
@@ -59,7 +70,28 @@ export class FileCache {
     }
   }
 
-  /** Keeps a downloaded file, if it can. */
+  /** Stores a downloaded file that the app keeps. @throws {StoreFullError | StoreFailedError} */
+  async keep(file: FileRef, blob: Blob): Promise<void> {
+    const { wallMs } = this.#foundation.now();
+    const write = (): Promise<void> =>
+      guarded(this.#storage.write(this.#nameOf(file), blob, wallMs));
+    await this.#writeMakingRoom(write);
+    // No content must stay in the storage of a copy that another tab has destroyed meanwhile.
+    await this.#queue.refresh().catch(async (error: unknown) => {
+      await this.remove(file);
+      throw error;
+    });
+  }
+
+  async #writeMakingRoom(write: () => Promise<void>): Promise<void> {
+    await write().catch(async (error: unknown) => {
+      if (!(error instanceof StoreFullError)) throw error;
+      await this.trim(0);
+      await write();
+    });
+  }
+
+  /** Caches a downloaded file, if it can. */
   async cache(file: FileRef, blob: Blob): Promise<void> {
     const name = this.#nameOf(file);
     if (blob.size > this.cacheBytesMax || !this.#mayKeep(name)) return;
@@ -78,6 +110,9 @@ export class FileCache {
     const stored = await guarded(this.#storage.list());
     // Refresh the state after listing the files, so that it is at least as new as the list.
     await this.#queue.refresh();
+    await this.kept?.scanned();
+    if (this.#foundation.closed.aborted) throw closedError();
+    this.kept?.listed(stored.map(({ name }) => name).filter((name) => this.#mayKeep(name)));
     const nowMs = this.#foundation.now().wallMs;
     const isNew = ({ usedAtMs }: StoredFile): boolean =>
       usedAtMs > nowMs && usedAtMs <= nowMs + this.#queue.newFileMs;
@@ -85,9 +120,10 @@ export class FileCache {
     const uploads = new Set(jobs.map(({ file }) => this.#nameOf(file)));
     const cached = stored.filter((each) => !uploads.has(each.name) && !isNew(each));
     let bytes = 0;
-    for (const { name, size } of cached.sort((a, b) => b.usedAtMs - a.usedAtMs)) {
-      const fits = this.#mayKeep(name) && (bytes += Math.max(size, FILE_BYTES_MIN)) <= bytesMax;
-      if (!fits) await guarded(this.#storage.remove(name));
+    for (const file of cached.sort((a, b) => b.usedAtMs - a.usedAtMs)) {
+      const fits = (): boolean =>
+        this.kept?.spares(file.name) || (bytes += roomOf(file)) <= bytesMax;
+      if (!(this.#mayKeep(file.name) && fits())) await guarded(this.#storage.remove(file.name));
     }
   }
 
@@ -100,7 +136,7 @@ export class FileCache {
   #trimNext(): Promise<void> {
     this.#nextTrim ??= this.#trimming.then(() => {
       this.#nextTrim = undefined;
-      if (this.#foundation.closed.aborted) throw new ClosedError("The local copy is closed");
+      if (this.#foundation.closed.aborted) throw closedError();
       return this.trim();
     });
     this.#trimming = this.#nextTrim.catch(() => {});
@@ -120,6 +156,10 @@ export class FileCache {
     const [generation, , ...words] = name.split(" ");
     return generation === this.#queue.generation && this.#queue.mayKeep(words.join(" "));
   }
+}
+
+function closedError(): ClosedError {
+  return new ClosedError("The local copy is closed");
 }
 
 function guarded<T>(work: Promise<T>): Promise<T> {

@@ -1,4 +1,5 @@
 /** Checks the app's calls, and connects the queue, the cache and the transfers. */
+import { authorOfFileKey } from "@vclock/protocol/internal";
 import {
   AbortedError,
   ClosedError,
@@ -20,11 +21,20 @@ import {
   getFileQueue,
   type QueueChange,
 } from "../foundation/index.js";
-import type { FileRef, Files, FilesOptions, FileState, PendingFile } from "./api.js";
+import type { FileRef, Files, FilesOptions, FileState, KeptFiles, PendingFile } from "./api.js";
 import { CallOrder, type InTurn } from "./call-order.js";
 import type { Download, Outcome } from "./download.js";
 import { Fetcher } from "./fetcher.js";
-import { checkedRef, CHUNK_BYTES, FILE_BYTES_MAX, hashOf, indexKey, newKey } from "./layout.js";
+import {
+  checkedRef,
+  CHUNK_BYTES,
+  FILE_BYTES_MAX,
+  hashOf,
+  indexKey,
+  newKey,
+  withoutAuthor,
+} from "./layout.js";
+import { Keeper } from "./keeper.js";
 import { Sender } from "./sender.js";
 import { FileCache } from "./file-cache.js";
 
@@ -55,19 +65,22 @@ const opened = new WeakMap<Foundation, LocalFiles>();
  * await local.update("users/ann/app/photo", await files.save("users/ann/app+files/", blob));
  */
 export function openFiles(local: Local, options: FilesOptions = {}): Files {
-  checkOptions(options, "cacheBytesMax");
+  checkOptions(options, "cacheBytesMax", "keptBytesMax");
   const foundation = foundationOf(local);
-  const { cacheBytesMax } = options;
+  const { cacheBytesMax, keptBytesMax } = options;
   if (cacheBytesMax !== undefined) checkCount(cacheBytesMax, "cacheBytesMax");
+  if (keptBytesMax !== undefined) checkCount(keptBytesMax, "keptBytesMax");
   const files = opened.get(foundation) ?? new LocalFiles(local, foundation);
   opened.set(foundation, files);
   if (cacheBytesMax !== undefined) files.cache.cacheBytesMax = cacheBytesMax;
+  if (keptBytesMax !== undefined) files.keeper.setLimit(keptBytesMax);
   return files;
 }
 
 class LocalFiles implements Files {
   pending: readonly PendingFile[] = [];
   readonly cache: FileCache;
+  readonly keeper: Keeper;
   readonly #local: Local;
   readonly #foundation: Foundation;
   readonly #queue: FileQueue;
@@ -75,6 +88,7 @@ class LocalFiles implements Files {
   readonly #fetcher: Fetcher;
   readonly #calls: CallOrder;
   readonly #listeners = new Set<(pending: readonly PendingFile[]) => void>();
+  readonly #keptListeners = new Set<(kept: ReadonlyMap<string, KeptFiles>) => void>();
   /** Called after each step of any tab. */
   readonly #stepListeners = new Set<(value: undefined) => void>();
   readonly #watchers = new Set<Watcher>();
@@ -86,12 +100,25 @@ class LocalFiles implements Files {
     this.#calls = new CallOrder(foundation);
     this.cache = new FileCache(foundation);
     this.#fetcher = new Fetcher(foundation, this.cache);
+    this.keeper = new Keeper(foundation, this.cache, {
+      isOnline: () => local.status.online,
+      fetch: (download) => this.#fetch(download),
+      changed: () => {
+        const { kept } = this;
+        for (const listener of this.#keptListeners) queueMicrotask(() => listener(kept));
+      },
+    });
+    this.cache.kept = this.keeper;
     const sender = new Sender(foundation, this.cache);
     this.#worker = this.#queue.work((task, attempt) => sender.perform(task, attempt));
     this.#queue.onChange((change) => this.#changed(change));
     let wasOnline = local.status.online;
-    local.onEvent(() => {
-      if (local.status.online && !wasOnline) this.#wake();
+    local.onEvent(({ type }) => {
+      if (type === "storage-full") this.keeper.deviceFull();
+      if (local.status.online && !wasOnline) {
+        this.#wake();
+        this.keeper.retry();
+      }
       wasOnline = local.status.online;
     });
     this.pending = this.#queue.pending();
@@ -109,13 +136,16 @@ class LocalFiles implements Files {
   }
 
   async save(prefix: string, blob: Blob): Promise<FileRef> {
-    const key = newKey(checkPrefix(prefix), () => this.#foundation.random());
+    const key = newKey(checkPrefix(prefix), this.#foundation.user, () => this.#foundation.random());
     this.#checkSave(key, blob);
     const subject = this.#queue.subject();
     const store = async (inTurn: InTurn): Promise<FileRef> => {
       if (this.#local.status.online) getChannel(this.#foundation).prepare();
-      const file = refOf({ key, size: blob.size, type: blob.type, hash: await hashOf(blob) });
+      const hash = await hashOf(blob);
       const user = await subject;
+      // If Bob has just signed in, the copy still knows only Ann's name, which he may not use.
+      const ownKey = this.#queue.isOwner(user) ? key : withoutAuthor(key, prefix);
+      const file = refOf({ key: ownKey, size: blob.size, type: blob.type, hash });
       // No content must reach the storage of a copy that is being removed.
       if (this.#foundation.closed.aborted) throw new ClosedError("The local copy is closed");
       await this.cache.add(file, blob, () => inTurn(() => this.#queue.add("upload", file, user)));
@@ -175,6 +205,32 @@ class LocalFiles implements Files {
     return () => stopped.abort();
   }
 
+  async keep(prefix: string): Promise<void> {
+    checkPrefix(prefix);
+    await this.#calls.alone(() => this.#queue.keep(prefix));
+    this.keeper.retryAll();
+    await this.cache.trim();
+  }
+
+  async unkeep(prefix: string): Promise<void> {
+    checkPrefix(prefix);
+    await this.#calls.alone(() => this.#queue.unkeep(prefix));
+  }
+
+  get kept(): ReadonlyMap<string, KeptFiles> {
+    return this.keeper.report;
+  }
+
+  onKept(listener: (kept: ReadonlyMap<string, KeptFiles>) => void): () => void {
+    this.#keptListeners.add(listener);
+    return () => void this.#keptListeners.delete(listener);
+  }
+
+  authorOf(file: FileRef): string | undefined {
+    const key = checkedRef(file)?.key;
+    return key && authorOfFileKey(key);
+  }
+
   async delete(given: FileRef): Promise<void> {
     const file = this.#moved(refOf(given));
     const subject = this.#queue.subject();
@@ -194,7 +250,8 @@ class LocalFiles implements Files {
   async discard(given: FileRef): Promise<void> {
     const file = this.#moved(refOf(given));
     await this.#calls.alone(async () => {
-      if (await this.#queue.discard(file)) await this.cache.remove(file);
+      const isUpload = this.pending.find((each) => each.file.key === file.key)?.type !== "delete";
+      if ((await this.#queue.discard(file)) && isUpload) await this.cache.remove(file);
     });
   }
 

@@ -7,16 +7,31 @@
 import { sha256 } from "@noble/hashes/sha2.js";
 import { bytesToHex } from "@noble/hashes/utils.js";
 import { KEY_BYTES_MAX, utf8Length } from "@vclock/protocol";
+import { authoredFilesPrefix } from "@vclock/protocol/internal";
 import { idFrom, storageError } from "../foundation/index.js";
 import type { FileRef } from "./api.js";
 
 export const FILE_BYTES_MAX: number = 25 * 1024 * 1024;
 export const CHUNK_BYTES: number = 256 * 1024;
 const TYPE_LENGTH_MAX = 255;
+const ROOM_BYTES_MIN = 16 * 1024;
 
 /** The braces keep the chunks in one part of a site, if the prefix has none. */
-export function newKey(prefix: string, random: () => number): string {
-  return `${prefix}{${idFrom(random)}}`;
+export function newKey(prefix: string, author: string | undefined, random: () => number): string {
+  return `${authoredFilesPrefix(prefix, author)}{${idFrom(random)}}`;
+}
+
+export function idOfFile({ key }: FileRef): string {
+  return key.slice(key.lastIndexOf("{") + 1, -1);
+}
+
+/** What a file counts for the limits of a device. The minimum bounds the number of files too. */
+export function roomOf({ size }: Pick<FileRef, "size">): number {
+  return Math.max(size, ROOM_BYTES_MIN);
+}
+
+export function withoutAuthor(key: string, prefix: string): string {
+  return prefix + key.slice(key.lastIndexOf("{"));
 }
 
 export function indexKey({ key }: Pick<FileRef, "key">): string {

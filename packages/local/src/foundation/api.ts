@@ -60,6 +60,8 @@ export interface Foundation extends Transactional {
    * @returns whether it did
    */
   unfollowSettled(space: string): Promise<boolean>;
+  /** Whether the app keeps files of this space for use offline (D-16). */
+  keepsFiles(space: string): boolean;
   /** Like the copy's `synced`, but prefixes that are too large stay set aside. */
   synced(signal: AbortSignal | undefined): Promise<void>;
   /**

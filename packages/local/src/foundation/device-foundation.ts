@@ -67,7 +67,7 @@ export class DeviceFoundation implements Foundation {
       const hasNewOwner =
         this.#owner.subject !== before.subject || this.#owner.user !== before.user;
       if (hasNewOwner) this.#updateOwnerOfFiles();
-      this.fileQueue?.changed(hasNewOwner);
+      this.fileQueue?.changed(rows, hasNewOwner);
     };
     this.#updateOwnerOfFiles();
   }
@@ -172,6 +172,10 @@ export class DeviceFoundation implements Foundation {
       if (isSettled) unfollow(delta, space);
       return isSettled;
     }, "free");
+  }
+
+  keepsFiles(space: string): boolean {
+    return this.engine.state.meta.filesKept?.some((prefix) => prefix.startsWith(space)) === true;
   }
 
   watch(prefix: string, listener: (keys: readonly string[]) => void): () => void {

@@ -2,6 +2,9 @@
 import { isWithin } from "@vclock/protocol/internal";
 import { affectsCache, contentName, mayKeep, NEW_FILE_MS } from "../device/files/keeping.js";
 import { add, discard, jobOf, type PendingJob, listJobs, retry } from "../device/files/jobs.js";
+import { keep, listKept, unkeep } from "../device/files/kept.js";
+import { failureOf } from "../device/failure.js";
+import type { Range } from "../device/key-order.js";
 import { listChecks } from "../device/files/tasks.js";
 import { type Meta, listWantedPrefixes } from "../device/meta.js";
 import { movedKey } from "../rules/guest.js";
@@ -21,6 +24,8 @@ import type {
 
 /** How long to wait for the token function. It may need the network, and saving a file must not. */
 const TOKEN_MS = 500;
+/** How long to wait for another tab, which may be frozen. */
+const LOCK_MS = 60_000;
 
 export class DeviceFileQueue implements FileQueue {
   readonly hasServers: boolean;
@@ -70,6 +75,32 @@ export class DeviceFileQueue implements FileQueue {
     return mayKeep(this.#engine.state, key);
   }
 
+  kept(): ReadonlyMap<string, { readonly isCopied: boolean }> {
+    const { meta } = this.#engine.state;
+    return new Map(listKept(meta).map((each) => [each, { isCopied: isWithin(meta.copied, each) }]));
+  }
+
+  keys(range: Range, limit: number): string[] {
+    const keys: string[] = [];
+    for (const [key] of this.#engine.state.rows.range(range)) if (keys.push(key) === limit) break;
+    return keys;
+  }
+
+  async inOneTab<R>(name: string, job: () => Promise<R>): Promise<R> {
+    const { options, platform } = this.#engine;
+    const { storage } = options;
+    if (typeof storage !== "string" || !navigator.locks) return job();
+    let running: Promise<R> | undefined;
+    const wait = new AbortController();
+    const cancelTimer = platform.after(LOCK_MS, () => wait.abort());
+    await navigator.locks
+      .request(`${storage} ${name}`, { signal: wait.signal }, () => (running = job()))
+      .catch(() => {});
+    cancelTimer();
+    // It has not run if the wait has ended without the lock.
+    return running ?? job();
+  }
+
   onChange(listener: (change: QueueChange) => void): void {
     this.#listeners.push(listener);
   }
@@ -97,6 +128,10 @@ export class DeviceFileQueue implements FileQueue {
     });
   }
 
+  isOwner(subject: string | undefined): boolean {
+    return subject === undefined || subject === this.#engine.state.meta.owner.subject;
+  }
+
   add(type: FileJob["type"], file: FileJob["file"], subject: string | undefined): Promise<void> {
     const kind = type === "delete" ? "free" : "edit";
     return this.#step((delta) => add(delta, type, file, subject), kind);
@@ -110,6 +145,14 @@ export class DeviceFileQueue implements FileQueue {
     return this.#step((delta) => discard(delta, file, this.#engine.platform.now().wallMs), "free");
   }
 
+  keep(prefix: string): Promise<void> {
+    return this.#step((delta) => keep(delta, prefix), "edit");
+  }
+
+  unkeep(prefix: string): Promise<void> {
+    return this.#step((delta) => unkeep(delta, prefix), "free");
+  }
+
   work(perform: PerformTask): FileWorker {
     const worker = new DeviceFileWorker(this.#engine, perform);
     const advanceSoon = (): void => queueMicrotask(() => worker.advance());
@@ -119,11 +162,13 @@ export class DeviceFileQueue implements FileQueue {
   }
 
   /** Must be called after each step of any tab. */
-  changed(hasNewOwner: boolean): void {
+  changed(rows: QueueChange["rows"], hasNewOwner: boolean): void {
     const before = this.#meta;
     const { meta } = this.#engine.state;
     this.#meta = meta;
-    for (const listener of this.#listeners)
-      listener({ affectsCache: affectsCache(before, meta), hasNewOwner });
+    const change = { affectsCache: affectsCache(before, meta), hasNewOwner, rows };
+    if (change.affectsCache && listKept(meta).length < (meta.filesKept?.length ?? 0))
+      this.#engine.run(unkeep, "sync").catch(failureOf);
+    for (const listener of this.#listeners) listener(change);
   }
 }

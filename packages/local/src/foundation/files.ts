@@ -1,6 +1,7 @@
 /** The part of the foundation that only files use. @see SPEC.md D-16 */
 import type { PendingJob } from "../device/files/jobs.js";
 import type { FileTask, TaskResult } from "../device/files/tasks.js";
+import type { Pair, Range } from "../device/key-order.js";
 import type { FileJob } from "../device/meta.js";
 import type { FileStorage, StoredFile } from "../storage/storage.js";
 
@@ -31,6 +32,12 @@ export interface FileQueue {
   isFollowed(key: string): boolean;
   /** Whether the device may have the content of the file with this key. */
   mayKeep(key: string): boolean;
+  /** The prefixes whose files the device keeps, and whether it has their data. */
+  kept(): ReadonlyMap<string, { readonly isCopied: boolean }>;
+  /** Up to `limit` keys of the copy, even if only another tab has opened their prefix. */
+  keys(range: Range, limit: number): string[];
+  /** Saves work: runs a job when no other tab runs one of this name, or after a long wait. */
+  inOneTab<R>(name: string, job: () => Promise<R>): Promise<R>;
   /** Calls the listener synchronously after each step of any tab. */
   onChange(listener: (change: QueueChange) => void): void;
   /** Reads what other tabs have stored. @throws {VclockError} if the copy cannot be used */
@@ -38,11 +45,16 @@ export interface FileQueue {
 
   /** Names the user who is signed in now, if the app's token function says so soon. */
   subject(): Promise<string | undefined>;
+  /** Whether the user with this subject is the one whom the copy knows. */
+  isOwner(subject: string | undefined): boolean;
   /** Like `retry` and `discard`, it is a transaction of its own. */
   add(type: FileJob["type"], file: File, subject: string | undefined): Promise<void>;
   retry(file: File): Promise<void>;
   /** @returns whether the job had failed, and is gone */
   discard(file: File): Promise<boolean>;
+  /** @throws {InvalidKeyError | InvalidOptionError} */
+  keep(prefix: string): Promise<void>;
+  unkeep(prefix: string): Promise<void>;
 
   /** Lets this tab take turns with the others at the queue's tasks. Call it once. */
   work(perform: PerformTask): FileWorker;
@@ -52,6 +64,8 @@ export interface QueueChange {
   /** Whether `mayKeep` may have changed for some file. */
   readonly affectsCache: boolean;
   readonly hasNewOwner: boolean;
+  /** The keys that have changed. */
+  readonly rows: readonly Pair<unknown>[];
 }
 
 /** Makes the requests of a task. A `VclockError` counts as the result `error`. */

@@ -172,7 +172,8 @@ class UserSpaces implements Spaces {
       this.#followed.has(each),
     );
     let count = opened.length;
-    for (const space of opened) if (count >= OPENED_MAX && (await this.#release(space))) count--;
+    const droppable = opened.filter((space) => !this.#parts.foundation.keepsFiles(space));
+    for (const space of droppable) if (count >= OPENED_MAX && (await this.#release(space))) count--;
   }
 
   /** @returns `false` if the space has work that is not settled */

@@ -1,5 +1,6 @@
 /** Which spaces a device downloads, and in which order. @see SPEC.md D-20, A-7 */
 import { describe, expect, it } from "vitest";
+import { openFiles } from "../../src/files.js";
 import { memoryStorage } from "../../src/index.js";
 import { addMembers, openSpaces } from "../../src/spaces.js";
 import { contentOf, fill } from "../support/device.js";
@@ -127,7 +128,7 @@ describe('with sync: "opened"', () => {
     expect((await ann({ storage, sync: "opened" })).spaces.all).toEqual([]);
   });
 
-  it("the space that was opened longest ago makes room, unless it has unsaved work", async () => {
+  it("the space that was opened longest ago makes room, unless it has unsaved work or kept files", async () => {
     const { prefixes, addAll, ann } = await account(101, inCluster);
     await addAll();
     const { local, spaces, sync, goOffline } = await ann({ sync: "opened" });
@@ -137,12 +138,13 @@ describe('with sync: "opened"', () => {
     await local.update(`${prefixOf(0)}k`, 1);
     await spaces.open(prefixOf(1));
     await expect(spaces.drop(prefixOf(0))).rejects.toMatchObject({ detail: "changes-pending" });
+    await openFiles(local).keep(prefixOf(2));
 
     await spaces.open(prefixOf(100));
-    await eventually(() => expect(prefixesOf(spaces.off)).toEqual([prefixOf(2)]));
+    await eventually(() => expect(prefixesOf(spaces.off)).toEqual([prefixOf(3)]));
     await sync();
     await spaces.drop(prefixOf(0));
-    expect(prefixesOf(spaces.off)).toEqual([prefixOf(0), prefixOf(2)]);
+    expect(prefixesOf(spaces.off)).toEqual([prefixOf(0), prefixOf(3)]);
   });
 
   it("a label reaches the user's other devices, but no other member, and goes when they leave", async () => {

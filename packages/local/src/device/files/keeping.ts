@@ -21,7 +21,9 @@ export function contentName(generation: string, { hash, key }: FileJob["file"]):
 
 export function mayKeep(state: State, key: string): boolean {
   const job = jobOf(state.meta, { key });
-  return job === undefined ? hasHome(state, key) : job.type === "upload";
+  if (job?.type === "upload") return true;
+  // If the servers have refused a delete, the file still exists.
+  return (job === undefined || job.isFailed === true) && hasHome(state, key);
 }
 
 /** Whether a step has changed the prefixes, or has begun or ended a delete. */
