@@ -12,7 +12,7 @@ import { timeOf } from "../meta.js";
 import type { Connection } from "../network/connection.js";
 import type { Connector } from "../network/connector.js";
 import { Backoff, type Core } from "../network/core.js";
-import type { MessageSizer } from "../network/message-sizer.js";
+import { MessageSizer } from "../network/message-sizer.js";
 import { refuse } from "../prefixes.js";
 import type { Failure } from "../state.js";
 import type { Access } from "./access.js";
@@ -28,6 +28,9 @@ const DOWNLOADS_MAX = 4;
 /** A copy takes downloads until it has as much as so many full pulls, and then only small ones. */
 const COPY_PULLS_MAX = 2;
 const SMALL_PULLS = 1 / 128;
+/** Other users' edits queue behind the pages that are on their way. So these are few and short. */
+const PAGE_BYTES_MAX = 256 * 1024;
+const WINDOW_SHARE = 0.4;
 
 interface Download {
   readonly pull: Pull;
@@ -41,18 +44,17 @@ export class Downloads {
   readonly #core: Core;
   readonly #connector: Connector;
   readonly #access: Access;
-  readonly #sizer: MessageSizer;
+  readonly #sizer = new MessageSizer(PAGE_BYTES_MAX);
   readonly #backoff: Backoff;
   /** Only the first one runs. */
   #all: Download[] = [];
   /** The prefixes that the app has read, the latest first. */
   #preferred: readonly string[] = [];
 
-  constructor(core: Core, connector: Connector, access: Access, sizer: MessageSizer) {
+  constructor(core: Core, connector: Connector, access: Access) {
     this.#core = core;
     this.#connector = connector;
     this.#access = access;
-    this.#sizer = sizer;
     this.#backoff = new Backoff(core);
   }
 
@@ -130,7 +132,7 @@ export class Downloads {
   }
 
   #begin(prefixes: readonly string[]): Download {
-    const pages = new Pages(this.#core, this.#connector, this.#sizer);
+    const pages = new Pages(this.#core, this.#connector, this.#sizer, WINDOW_SHARE);
     return { pull: new Pull(this.#core, prefixes), pages, isBusy: false };
   }
 

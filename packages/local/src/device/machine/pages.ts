@@ -27,11 +27,13 @@ export class Pages {
   readonly #core: Core;
   readonly #connector: Connector;
   readonly #sizer: MessageSizer;
+  readonly #windowShare: number;
   #stream: Stream | undefined;
   /** Digests for the comparison with a new server, asked for early to save a round trip. */
   #digests: Stream | undefined;
 
-  constructor(core: Core, connector: Connector, sizer: MessageSizer) {
+  constructor(core: Core, connector: Connector, sizer: MessageSizer, windowShare: number = 1) {
+    this.#windowShare = windowShare;
     this.#core = core;
     this.#connector = connector;
     this.#sizer = sizer;
@@ -58,7 +60,8 @@ export class Pages {
       connector.ask<ReadReply>(request, asked, timeoutMs);
       return;
     }
-    const options = { connector, connection, sizer, timeoutMs, goesOn: pull.goesOn };
+    const pace = { sizer, timeoutMs, windowShare: this.#windowShare };
+    const options = { connector, connection, ...pace, goesOn: pull.goesOn };
     this.#stream = new Stream(this.#core, request, options);
     const digests = connection.hasStreams && pull.firstDigests(connection.hello.run, sizer.bytes);
     if (digests) this.#digests = new Stream(this.#core, digests, options);

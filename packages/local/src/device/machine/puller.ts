@@ -129,7 +129,7 @@ export class Puller {
     this.#backoff = new Backoff(core);
     this.#timekeeper = new Timekeeper(core);
     this.#pages = new Pages(core, connector, this.#sizer);
-    this.#downloads = new Downloads(core, connector, access, this.#sizer);
+    this.#downloads = new Downloads(core, connector, access);
   }
 
   get error(): Failure | undefined {

@@ -24,6 +24,8 @@ export interface StreamOptions {
   readonly connection: Connection;
   readonly sizer: MessageSizer;
   readonly timeoutMs?: number | undefined;
+  /** Below 1, it leaves room on the link for other replies. */
+  readonly windowShare?: number | undefined;
   /** `false` if only the first reply is of use. */
   readonly goesOn?: boolean | undefined;
 }
@@ -62,7 +64,7 @@ export class Stream {
   #toldWindow: number;
 
   constructor(core: Core, request: PageRequest, options: StreamOptions) {
-    const { connector, connection, sizer, timeoutMs, goesOn = true } = options;
+    const { connector, connection, sizer, timeoutMs, windowShare = 1, goesOn = true } = options;
     const { waitMs } = request;
     this.#core = core;
     this.#sizer = sizer;
@@ -72,7 +74,7 @@ export class Stream {
     this.#activeAtMs = core.nowMs;
     this.#toldWindow = Math.min(Math.ceil(FIRST_WINDOW_PAGES * sizer.bytes), FIRST_WINDOW_MAX);
     const isStream = goesOn && connection.hasStreams;
-    this.#window = isStream ? new Window(this.#toldWindow, core.nowMs) : undefined;
+    this.#window = isStream ? new Window(this.#toldWindow, core.nowMs, windowShare) : undefined;
     const owedAtMs = (): number =>
       this.#answers.length > 0 ? Infinity : Math.max(this.#activeAtMs, this.opened.nowMs + waitMs);
     this.#id = connector.ask<ChangesReply>(

@@ -20,6 +20,7 @@ export class Window {
   constructor(
     public bytes: number,
     nowMs: number,
+    readonly share: number,
   ) {
     this.#sinceMs = nowMs;
   }
@@ -29,7 +30,7 @@ export class Window {
     const tookMs = Math.max(nowMs - this.#sinceMs, SPAN_MS_MIN);
     const inSpan = Math.ceil((this.#carried * SPAN_MS) / tookMs);
     const floor = Math.min(Math.ceil(FLOOR_PAGES * pageBytes), FLOOR_BYTES_MAX);
-    this.bytes = Math.min(Math.max(inSpan, floor), BYTES_MAX);
+    this.bytes = Math.min(Math.max(Math.ceil(this.share * inSpan), floor), BYTES_MAX);
     if (tookMs <= SPAN_MS) return;
     this.#sinceMs = nowMs - SPAN_MS;
     this.#carried = inSpan;
