@@ -113,6 +113,7 @@ spec:
       spec:
         # Use a disk, not a network file system: the store maps its file into memory and locks it.
         accessModes: [ReadWriteOnce]
+        # Enough for about 20,000 photos of 350 KB, from all users together. Each server has them all.
         resources: { requests: { storage: 10Gi } }
 ---
 apiVersion: policy/v1

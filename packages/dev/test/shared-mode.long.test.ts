@@ -81,7 +81,7 @@ describe("the processes of a project", () => {
     await share(dir, { storageBytes: 8_000 }, warn);
     expect(warn).toHaveBeenCalledWith(expect.stringContaining("These replace them"));
     second.setAccess({});
-    expect(accessIn(dir)).toEqual({ paths: [], storageBytes: 50_000_000 });
+    expect(accessIn(dir)).toEqual({ paths: [], storageBytes: 1_000_000_000 });
   });
 
   it("take over while their file of rules is invalid, and apply it once it is fixed", async () => {

@@ -81,14 +81,16 @@ it("keeps present and later files, beyond the cache and after a reload", async (
 });
 
 it("a tab that trims its cache spares what another tab keeps", async () => {
-  const { world, bobs, storage, add } = await start();
+  const { world, bob, bobs, storage, add } = await start();
   const other = await world.device({ storage, prefixes: ["b/"] });
-  const others = openFiles(other.local, { cacheBytesMax: 2 * KB });
+  const others = openFiles(other.local, { cacheBytesMax: 1 });
   await add();
   await bobs.keep("a/");
   await untilComplete(bobs, KB);
-  for (let count = 0; count < 3; count++) await others.save("b+files/", blobOf(KB));
-  await others.synced();
+  await Promise.all([bob.goOffline(), other.goOffline()]);
+  // This call waits for a trim.
+  await others.keep("b/");
+  expect(await countFiles(storage)).toBe(1);
   await untilComplete(others, KB);
 });
 

@@ -33,7 +33,7 @@ export default class Dev extends VcCommand {
     rules: option("FILE", "write rules as JSON; reloaded when the file changes"),
     "storage-bytes": Flags.integer({
       helpValue: "N",
-      description: "the quota of each user [default: 50000000]",
+      description: "the quota of each user [default: 1000000000]",
       min: 1,
     }),
     port: Flags.integer({

@@ -11,7 +11,7 @@ export function Status({ session }: { session: Session }): ReactNode {
   const state = online ? "Online" : progress && !error ? "Syncing" : "Offline";
   return (
     <output className={state.toLowerCase()} title={error?.message}>
-      {state} {unsaved && `· ${unsaved.waiting + unsaved.failed} to sync`}
+      {state} {unsaved && unsaved.waiting > 0 && `· ${unsaved.waiting} to sync`}
     </output>
   );
 }

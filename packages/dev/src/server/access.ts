@@ -20,7 +20,7 @@ import type { Secrets } from "./secrets.js";
 export interface AccessOptions {
   /** Write rules, such as `{ "comments/": { write: "author" } }`, or the path of a JSON file. */
   readonly rules?: Readonly<Record<string, WriteRule>> | string | undefined;
-  /** The quota of each user. Default: 50,000,000. */
+  /** The quota of each user. Default: 1,000,000,000. */
   readonly storageBytes?: number | undefined;
 }
 
@@ -28,7 +28,7 @@ export interface AccessOptions {
 export const ISSUER = "demo";
 export const ACCESS_FILE = "access.json";
 const KEY_FILE = "demo.pub";
-export const STORAGE_BYTES = 50_000_000;
+export const STORAGE_BYTES = 1_000_000_000;
 const ALL = [""];
 
 /** @throws DevError if a server would reject these options */

@@ -14,8 +14,8 @@ const SIZES = [1, 20_000, 100_000, 200_000, CHUNK_BYTES, 300_000, 400_000, 900_0
 const FILES = SIZES.map((size, at): FileRef => ({ key: `${at}`, size, type: "", hash: "" }));
 /** These never arrive, and must hold up no other. */
 const HOPELESS: Readonly<Record<string, KeepResult>> = {
-  1: { type: "missing", error: { code: "VC_TIMEOUT", message: "" } },
-  5: { type: "deleted" },
+  1: { type: "deleted" },
+  5: { type: "missing", error: { code: "VC_TIMEOUT", message: "" } },
   6: { type: "failed", error: { code: "VC_INVALID_VALUE", message: "" } },
 };
 const FAULTS: readonly KeepResult[] = [
@@ -43,6 +43,8 @@ class World {
     (pick) => this.end(pick),
     (pick) => this.end(pick, FAULTS[pick % FAULTS.length]),
     (pick) => void this.disk.delete(`${pick % FILES.length}`),
+    // The user opens a file, which the cache then has.
+    (pick) => void this.disk.add(`${pick % FILES.length}`),
     (pick) => void (this.nowMs += pick * 100),
     () => void (this.#listing = [...this.disk]),
     () => this.plan.listed(this.#listing),
@@ -75,8 +77,10 @@ class World {
 
   /** As with a cache that has no room. */
   trim(): void {
+    const relied = [...this.disk].filter((name) => this.plan.stateOf(name) === "stored");
     this.plan.listed(this.disk);
     for (const name of this.disk) if (!this.plan.spares(name)) this.disk.delete(name);
+    expect(relied.filter((name) => !this.disk.has(name))).toEqual([]);
     this.plan.listed(this.disk);
     for (const { key } of this.wanted)
       expect(this.plan.stateOf(key) === "stored").toBe(this.disk.has(key));
@@ -96,7 +100,7 @@ class World {
   /** Only the timers and the ends of downloads drive it now, unless the device was full. */
   heal(): void {
     if (this.#wasFull) this.plan.retryAll();
-    for (let step = 0; step < 60; step++) {
+    for (let step = 0; step < 100; step++) {
       if (step % 20 === 0) this.trim();
       this.advance();
       if (this.running.length > 0) this.end(0);
@@ -120,7 +124,10 @@ it("stores every file that fits, within the limit, and reports the others", () =
       world.advance();
     }
     world.heal();
+    // By now, a file that keeps failing has the longest pause, and so is due together with others.
+    world.disk.clear();
+    world.heal();
   };
-  const numRuns = process.env["FULL"] ? 3_000 : 200;
+  const numRuns = process.env["FULL"] ? 2_000 : 200;
   fc.assert(fc.property(fc.constantFrom(300_000, 1_000_000, 5_000_000), steps, run), { numRuns });
 });
