@@ -74,7 +74,7 @@ async function* pagesOf(
   for (let span: Span = spanOf(query); ;) {
     const readAt = tick();
     const { entries, isLast } = await (cache?.page(span) ??
-      readEntries({ table, deleted, isAsync: false }, span));
+      readEntries({ table, deleted, isAsync: false }, table.store, span));
     yield { entries, readAt };
     if (isLast) return;
     span = { ...span, after: entries.at(-1)?.id };

@@ -1,6 +1,7 @@
 /** What the queries of a collection share. These tests count the runs of the schema. */
 import { expect, onTestFinished, test, vi } from "vitest";
 import { z } from "zod";
+import { foundationOf } from "../../src/foundation/index.js";
 import { type Local, memoryStorage } from "../../src/index.js";
 import { collection, type RecordQuery, type StoredRecord } from "../../src/records.js";
 import { LIMITS } from "../../src/records/cache/caches.js";
@@ -142,6 +143,34 @@ test("a list shows the edit of another tab, and a write that was not awaited", a
   expect(await rank()).toBe(1);
   void local.update(`a/items/{${idOf(0)}}/rank`, 2);
   expect(await rank()).toBe(2);
+});
+
+test("an edit that is stored while a page is read does not leave that page in memory", async () => {
+  const { local, plain, items } = await filled(2);
+  const foundation = foundationOf(local);
+  const read = foundation.pageOfVersions.bind(foundation);
+  vi.spyOn(foundation, "pageOfVersions").mockImplementationOnce(async (range, limit) => {
+    const page = await read(range, limit);
+    await plain.update(idOf(0), { rank: 7 });
+    await plain.insert({ id: idOf(2), rank: 2 });
+    return page;
+  });
+  await all(items().list());
+  expect((await all(items().list())).map(({ rank }) => rank)).toEqual([7, 1, 2]);
+});
+
+test("a query rescues a record that one with neverWrites has decoded", async () => {
+  const { local, plain, items, takeRuns } = await filled(1);
+  await plain.delete(idOf(0));
+  await local.update(`a/items/{${idOf(0)}}/rank`, 5);
+  const foundation = foundationOf(local);
+  const rescue = vi.spyOn(foundation, "rescue");
+  // The time that readers leave to the editor is over at once.
+  vi.spyOn(foundation, "after").mockImplementation((_, call) => (queueMicrotask(call), () => {}));
+  await all(items().list({ neverWrites: true }));
+  expect([takeRuns(), rescue.mock.calls.length]).toEqual([1, 0]);
+  await all(items().list());
+  expect([takeRuns(), rescue.mock.calls.length]).toEqual([0, 1]);
 });
 
 test("a record leaves the trash of a subscription when its TTL ends", async () => {

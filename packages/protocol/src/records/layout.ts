@@ -153,16 +153,16 @@ export function assembleRecord<Read extends RecordKey>(
   all: readonly Read[],
 ): AssembledRecord<Read> {
   const key = headKey(prefix, id);
-  const reads = new Map<string, Read>();
-  for (const read of all) reads.set(read.key, read);
-  const ofHead = latestFirst(reads.get(key)?.versions ?? []);
+  // A field's key is longer than the head's, and lengths compare much faster than keys.
+  const headRead = all.find((read) => read.key.length === key.length && read.key === key);
+  const ofHead = latestFirst(headRead?.versions ?? []);
   const deletes = ofHead.filter((each) => deletedContent(each) !== undefined);
   // A delete that keeps nothing cannot stand in for the head.
   const restorable = deletes.filter((each) => !(valueOfVersion(each) as Fields)["$isForever"]);
   const isHead = (each: RecordVersion): boolean =>
     each.type === "value" && (each.value === true || isFields(each.value));
   const heads = ofHead.filter((each) => isHead(each) && !deletes.includes(each));
-  const fieldReads = all.filter((read) => read.key !== key);
+  const fieldReads = all.filter((read) => read !== headRead);
 
   const versions = versionsInHead(heads, restorable);
   for (const read of fieldReads) {
@@ -179,7 +179,20 @@ export function assembleRecord<Read extends RecordKey>(
   if (restorable.length > 0) state = fieldReads.length > 0 ? "edited" : "deleted";
   if (heads.length > 0) state = "live";
   const isOneKey = fieldReads.length > 0 ? false : heads[0] && valueOfVersion(heads[0]) !== true;
-  return { id, key, reads, state, heads, deletes, isOneKey, versions };
+  let reads: Map<string, Read> | undefined;
+  return {
+    id,
+    key,
+    state,
+    heads,
+    deletes,
+    isOneKey,
+    versions,
+    // Only a change needs this map, and hashing the long keys would take a sixth of a query's time.
+    get reads() {
+      return (reads ??= new Map(all.map((read) => [read.key, read])));
+    },
+  };
 }
 
 /** The latest value of each field. */

@@ -6,10 +6,10 @@
  * @see SPEC.md C-11
  */
 import { TIMEOUT_MS_MAX } from "@vclock/protocol";
-import { headKey, recordIdOf, recordsPrefix } from "@vclock/protocol/internal";
+import { hasPrefix, headKey, recordIdOf, recordsPrefix } from "@vclock/protocol/internal";
 import { unref } from "@vclock/sdk/internal";
-import type { Foundation, KeyVersions } from "../../foundation/index.js";
-import { readRecordsWith, type Span, type Readable } from "../model/stored.js";
+import type { Foundation, KeyVersions, Page, Range } from "../../foundation/index.js";
+import { readRecordsWith, type Source, type Span } from "../model/stored.js";
 import type { Table } from "../model/table.js";
 import { type Decoder, Entry } from "./entry.js";
 import { type EntryPage, KnownRecords } from "./known-records.js";
@@ -29,15 +29,23 @@ export interface Budget {
   remove(cache: RecordCache): void;
 }
 
-/** Reads a page without a cache, as through a client. */
-export async function readEntries(decoder: Decoder, span: Span): Promise<EntryPage> {
-  return (await readStored(decoder, span)).page;
+/** Reads a page of records from a source of keys, such as a client. */
+export async function readEntries(
+  decoder: Decoder,
+  source: Source<KeyVersions>,
+  span: Span,
+): Promise<EntryPage> {
+  const { prefix, defaults } = decoder.table;
+  const { records, isLast } = await readRecordsWith(source, prefix, span, [...defaults.keys()]);
+  const readAtMs = Date.now();
+  return { entries: records.map((stored) => new Entry(decoder, stored, readAtMs)), isLast };
 }
 
 export class RecordCache implements Decoder {
   readonly table: Table;
   readonly deleted: boolean;
   isAsync = false;
+  readonly #foundation: Foundation;
   readonly #budget: Budget;
   readonly #watchers = new Set<Watcher>();
   readonly #unwatch: () => void;
@@ -55,6 +63,7 @@ export class RecordCache implements Decoder {
   constructor(foundation: Foundation, table: Table, deleted: boolean, budget: Budget) {
     this.table = { ...table, onAsync: () => (this.isAsync = true) };
     this.deleted = deleted;
+    this.#foundation = foundation;
     this.#budget = budget;
     this.#unwatch = foundation.watch(recordsPrefix(table.prefix), (keys) =>
       this.#changed(idsOf(table.prefix, keys)),
@@ -106,9 +115,8 @@ export class RecordCache implements Decoder {
     const missed: ReadonlySet<string>[] = [];
     this.#missed = missed;
     try {
-      const startMs = Date.now();
-      const { page, records } = await readStored(this, { ...span, limit: missing ?? span.limit });
-      for (const stored of records) this.#noteExpiry(stored, startMs);
+      const source = { page: (range: Range, limit: number) => this.#readKeys(range, limit) };
+      const page = await readEntries(this, source, { ...span, limit: missing ?? span.limit });
       if (this.#known === undefined || !this.#budget.makeRoom(this)) return page;
       const shared = this.#known.add(span, page);
       for (const ids of missed) this.#markStale(ids);
@@ -130,13 +138,20 @@ export class RecordCache implements Decoder {
     for (const id of ids) this.#known?.markStale(id, mayGrow);
   }
 
-  /** @param startMs from before the read, so that the record is read again too early if anything */
-  #noteExpiry({ id, reads }: Readable, startMs: number): void {
-    let atMs = Infinity;
-    for (const { versions } of reads.values())
-      for (const { ttlMs = Infinity } of versions) atMs = Math.min(atMs, startMs + ttlMs);
-    if (atMs === Infinity) return;
-    this.#expiries.set(id, atMs);
+  async #readKeys(range: Range, limit: number): Promise<Page<KeyVersions>> {
+    // From before the read, so that a record is read again too early, if anything.
+    const startMs = Date.now();
+    const page = await this.#foundation.pageOfVersions(range, limit);
+    for (const { key, versions } of page.reads)
+      for (const { ttlMs } of versions)
+        if (ttlMs !== undefined) this.#noteExpiry(key, startMs + ttlMs);
+    return page;
+  }
+
+  #noteExpiry(key: string, atMs: number): void {
+    const id = recordIdOf(this.table.prefix, key);
+    if (id === undefined) return;
+    this.#expiries.set(id, Math.min(atMs, this.#expiries.get(id) ?? Infinity));
     if (atMs >= this.#nextExpiryMs) return;
     this.#nextExpiryMs = atMs;
     this.#setTimer();
@@ -165,26 +180,12 @@ export class RecordCache implements Decoder {
   }
 }
 
-async function readStored(
-  decoder: Decoder,
-  span: Span,
-): Promise<{ readonly page: EntryPage; readonly records: readonly Readable[] }> {
-  const { store, foundation, prefix, defaults } = decoder.table;
-  const source = foundation ? { page: foundation.pageOfVersions.bind(foundation) } : store;
-  const { records, isLast } = await readRecordsWith<KeyVersions>(source, prefix, span, [
-    ...defaults.keys(),
-  ]);
-  const readAtMs = Date.now();
-  const entries = records.map((stored) => new Entry(decoder, stored, readAtMs));
-  return { page: { entries, isLast }, records };
-}
-
 /** @param keys in order, so that those of one record follow each other */
 function idsOf(prefix: string, keys: readonly string[]): Set<string> {
   const ids = new Set<string>();
   let head: string | undefined;
   for (const key of keys) {
-    if (head !== undefined && key.startsWith(head)) continue;
+    if (head !== undefined && hasPrefix(key, head)) continue;
     const id = recordIdOf(prefix, key);
     if (id === undefined) continue;
     ids.add(id);

@@ -7,6 +7,8 @@ import { KEY_BYTES_MAX } from "@vclock/protocol";
 import {
   type AssembledRecord,
   assembleRecord,
+  fieldKey,
+  hasPrefix,
   headKey,
   isRecordId,
   keyAfterRecord,
@@ -26,7 +28,7 @@ export type Stored = AssembledRecord<ReadResult<unknown>>;
 export type Readable = AssembledRecord<KeyVersions>;
 
 /** A store, or a transaction. */
-interface Source<Read = ReadResult<unknown>> {
+export interface Source<Read = ReadResult<unknown>> {
   page(range: Range, limit: number): Promise<Page<Read>>;
 }
 
@@ -54,16 +56,17 @@ export async function readRecords<Read extends KeyVersions>(
   const keysMax = Math.min(KEYS_PER_RECORD * (limit + 1), PAGE_KEYS);
   const range = { prefix: id === undefined ? recordsPrefix(prefix) : headKey(prefix, id), reverse };
   let from = after === undefined ? after : (reverse ? headKey : endOfRecord)(prefix, after);
-  const groups: { readonly id: string; readonly reads: Read[] }[] = [];
+  const groups: { readonly id: string; readonly stem: string; readonly reads: Read[] }[] = [];
   do {
     const page = await source.page({ ...range, after: from }, keysMax);
     for (const read of page.reads) {
-      const own = recordIdOf(prefix, read.key);
-      if (own === undefined || read.versions.length === 0) continue;
+      if (read.versions.length === 0) continue;
       // The keys of a record follow each other.
       const last = groups.at(-1);
+      const own = last && hasPrefix(read.key, last.stem) ? last.id : recordIdOf(prefix, read.key);
+      if (own === undefined) continue;
       if (last?.id === own) last.reads.push(read);
-      else groups.push({ id: own, reads: [read] });
+      else groups.push({ id: own, stem: fieldKey(headKey(prefix, own), ""), reads: [read] });
     }
     from = page.after;
     // The record may not fit into a short page, and two pages are from different moments.
