@@ -1,7 +1,16 @@
 /** The types of the hooks. The type check of this package compiles them. */
 import { expectTypeOf, it } from "vitest";
 import type { useConflicts, useDraft, useRecordList, useRecords } from "./react.js";
-import type { Draft, LocalCollection, RecordQuery, StoredRecord } from "./records.js";
+import type {
+  CollectionAcrossSpaces,
+  Draft,
+  LeftOutSpace,
+  SpaceList,
+  LocalCollection,
+  RecordQuery,
+  StoredRecord,
+} from "./records.js";
+import type { Spaces } from "./spaces.js";
 
 type Todo = { title: string };
 type Todos = LocalCollection<Todo>;
@@ -37,4 +46,13 @@ it("has no draft until the record is read", () => {
   expectTypeOf<ReturnType<typeof useDraft<Todo, Todo>>>().toEqualTypeOf<
     Draft<Todo> | null | undefined
   >();
+});
+
+it("types a list across spaces, whose records their collections accept", () => {
+  expectTypeOf<Spaces>().toExtend<SpaceList>();
+  expectTypeOf((use: typeof useRecordList, todos: CollectionAcrossSpaces<Todo>) => {
+    const { records = [], leftOut } = use(todos, { where: ({ $space, title }) => $space > title });
+    for (const todo of records) void todos.collectionOf(todo).update(todo, { title: "milk" });
+    return leftOut;
+  }).returns.toEqualTypeOf<readonly LeftOutSpace[]>();
 });

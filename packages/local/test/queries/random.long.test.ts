@@ -6,6 +6,7 @@
 import { isDeepStrictEqual } from "node:util";
 import { expect, test } from "vitest";
 import { z } from "zod";
+import { foundationOf } from "../../src/foundation/index.js";
 import { collection, type RecordQuery } from "../../src/records.js";
 import type { Records } from "../../src/records/collection.js";
 import { type AnyRecord, decode } from "../../src/records/model/decode.js";
@@ -102,12 +103,16 @@ test.each(seeds)(
         if (error.code !== "VC_NO_RECORD" && error.code !== "VC_INVALID_VALUE") throw error;
       });
     };
+    let steps = 0;
+    foundationOf(ann.local).watch(PREFIX, () => steps++);
     const checkList = async (query: Query): Promise<void> => {
       // No waiting here: a list is right at once, unless the copy has changed while it ran.
+      const stepsBefore = steps;
       const before = await compute(records(), query);
       const listed = comparable(await all(records().list(query)));
       if (isDeepStrictEqual(listed, before)) return;
-      if (isDeepStrictEqual(before, await compute(records(), query)))
+      const hasExpired = !isDeepStrictEqual(before, await compute(records(), query));
+      if (!hasExpired && steps === stepsBefore)
         expect(listed, JSON.stringify(query)).toEqual(before);
     };
 
