@@ -3,6 +3,7 @@ import { type Dot, dotsEqual } from "@vclock/clock";
 import type { ChangesReply, Slice, Value, Version } from "@vclock/protocol";
 import { fingerprintOfValue, isWithin, type Stub, stubOf } from "@vclock/protocol/internal";
 import { assert } from "../assert.js";
+import { withinTest } from "../key-order.js";
 import type { StoredVersion, Source } from "../state.js";
 import { isSameValue } from "../view.js";
 
@@ -15,7 +16,7 @@ interface Hole extends Stub {
 }
 
 export class Overlay {
-  readonly rows: Map<string, readonly StoredVersion[]> = new Map();
+  rows: Map<string, readonly StoredVersion[]> = new Map();
   /** The size of the keys and values that have arrived. */
   received = 0;
   readonly #source: Source;
@@ -56,15 +57,16 @@ export class Overlay {
     }
   }
 
-  /** Takes all that a complete pull has collected. That one stays as it is. */
+  /** Starts with all that a complete pull has collected. That one stays as it is. */
   copy({ rows, received }: Overlay): void {
-    for (const [key, versions] of rows) this.rows.set(key, versions);
-    this.received += received;
+    this.rows = new Map(rows);
+    this.received = received;
   }
 
   /** Forgets the keys of all other prefixes. */
   keep(prefixes: readonly string[]): void {
-    for (const key of this.rows.keys()) if (!isWithin(prefixes, key)) this.rows.delete(key);
+    const isKept = withinTest(prefixes);
+    for (const key of this.rows.keys()) if (!isKept(key)) this.rows.delete(key);
     this.#holes = this.#holes.filter(({ key }) => this.rows.has(key));
   }
 

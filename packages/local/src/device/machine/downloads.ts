@@ -19,10 +19,11 @@ import type { Access } from "./access.js";
 import { type PageAnswer, Pages } from "./pages.js";
 
 /**
- * Each download costs a few round trips, and a reload loses one. So prefixes go in about this many
- * groups, each of at least this many.
+ * Each download costs a few round trips and a rewrite of the storage, but a reload loses a whole
+ * one. So a first sync has up to this many groups, each with at least this many prefixes.
  */
-const GROUPS = 8;
+const GROUPS_MAX = 5;
+const GROUP_PREFIXES_MIN = 8;
 /** A download waits, with what it has, while later ones go first. So many may have begun. */
 const DOWNLOADS_MAX = 4;
 /** A copy takes downloads until it has as much as so many full pulls, and then only small ones. */
@@ -115,7 +116,8 @@ export class Downloads {
     const [latest] = this.#preferred;
     if (latest !== undefined && latest === read[0]) this.#putFirst(latest);
     if (this.#all.length > 0 || loading.length === 0) return;
-    const size = Math.max(GROUPS, Math.ceil(loading.length / GROUPS));
+    const total = this.#core.meta.copied.length + loading.length;
+    const size = Math.max(GROUP_PREFIXES_MIN, Math.ceil(total / GROUPS_MAX));
     this.#all = [this.#begin([...new Set([...read, ...loading])].slice(0, size))];
   }
 
