@@ -301,10 +301,9 @@ function watchList(
 /** A denied prefix has nothing more to load, and nor has a copy without servers. */
 function hasLoaded(collection: Source): boolean {
   const { prefix, foundation } = collection.table;
-  if (!foundation?.hasServers) return true;
+  // A query across spaces knows that by itself.
+  if (!foundation?.hasServers || spacesOf(collection)) return true;
   const { prefixes } = collection.table.local as Local;
-  // The user's list of spaces may be among those that are loading.
-  if (spacesOf(collection)) return ![...prefixes.values()].includes("loading");
   const states = [...prefixes].filter(([own]) => prefix.startsWith(own)).map(([, state]) => state);
   return states.includes("current") || (states.length > 0 && states.every((is) => is === "denied"));
 }

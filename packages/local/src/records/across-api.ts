@@ -6,6 +6,7 @@ import type { LocalCollection, RecordQuery, StoredRecord } from "./api.js";
 export interface SpaceList {
   readonly all: readonly { readonly prefix: string; readonly state: PrefixState }[];
   readonly off: readonly { readonly prefix: string }[];
+  readonly isLoading: boolean;
   readonly subscribe: (listener: () => void) => () => void;
 }
 

@@ -22,6 +22,12 @@ type Listener = (
   leftOut: readonly LeftOutSpace[],
 ) => void;
 
+interface Shown {
+  readonly hits: readonly Hit[];
+  readonly leftOut: readonly LeftOutSpace[];
+  readonly isComplete: boolean;
+}
+
 /**
  * The collection at the same path in each of the user's spaces, for live queries. The call reads
  * nothing, and the result needs no closing.
@@ -98,7 +104,7 @@ export class MergedQuery {
   readonly #unsubscribe: () => void;
   /** By the prefix of the space. */
   readonly #parts = new Map<string, LiveQuery>();
-  #shown: { readonly hits: readonly Hit[]; readonly leftOut: readonly LeftOutSpace[] } | undefined;
+  #shown: Shown | undefined;
   #working: Promise<void> | undefined;
   #isStopped = false;
 
@@ -170,12 +176,13 @@ export class MergedQuery {
       ({ leftOut } = before);
     const isSame =
       hits.length === before?.hits.length && hits.every((each, at) => each === before.hits[at]);
-    if (isSame && leftOut === before.leftOut) return;
-    this.#shown = { hits, leftOut };
+    const isComplete =
+      !this.#source.spaces.isLoading && leftOut.every(({ state }) => state !== "loading");
+    if (isSame && leftOut === before.leftOut && isComplete === before.isComplete) return;
+    this.#shown = { hits, leftOut, isComplete };
     const records = first.map(({ hit: { record }, $space }) =>
       "$space" in record ? record : Object.assign(record, { $space }),
     );
-    const isComplete = leftOut.every(({ state }) => state !== "loading");
     // An error of the listener is reported as uncaught, and does not end the subscription.
     queueMicrotask(() => this.#isStopped || this.#listener(records, isComplete, leftOut));
   }

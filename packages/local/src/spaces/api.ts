@@ -168,8 +168,10 @@ export interface Spaces {
    * The others, in the same order: those that are not opened, or for which the copy has no room.
    */
   readonly off: readonly OffSpace[];
+  /** Whether a new device lacks the user's list. Until then, an empty `all` says nothing. */
+  readonly isLoading: boolean;
   /**
-   * Calls back when `all` or `off` has changed.
+   * Calls back when `all`, `off` or `isLoading` has changed.
    * @returns ends the subscription
    */
   readonly subscribe: (listener: () => void) => () => void;

@@ -17,16 +17,18 @@ export async function userOf(parts: SpaceParts, signal: AbortSignal | undefined)
   throw new NotAllowedError(message, { detail: "not-signed-in" });
 }
 
-/** Waits until a new device has got the user's list of spaces, or will not get it. */
+/** Whether a new device still waits for the user's list of spaces. */
+export function isListLoading({ foundation, local, list }: SpaceParts): boolean {
+  const states = [...local.prefixes].filter(([prefix]) => list.prefix.startsWith(prefix));
+  return foundation.hasServers && states.some(([, state]) => state === "loading");
+}
+
 export async function listArrived(
-  { foundation, local, list }: SpaceParts,
+  parts: SpaceParts,
   signal: AbortSignal | undefined,
 ): Promise<void> {
-  const isLoading = (): boolean =>
-    foundation.hasServers &&
-    [...local.prefixes].some(
-      ([each, state]) => state === "loading" && list.prefix.startsWith(each),
-    );
+  const { foundation, local } = parts;
+  const isLoading = (): boolean => isListLoading(parts);
   const signals = [foundation.closed, ...(signal ? [signal] : [])];
   const ends: (() => void)[] = [];
   await new Promise<void>((resolve) => {

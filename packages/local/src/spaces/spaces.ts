@@ -12,7 +12,7 @@ import { checkOptions } from "../check-options.js";
 import { failureOf, foundationOf, PREFIXES_MAX, type Write } from "../foundation/index.js";
 import type { OffSpace, Space, Spaces, SpacesOptions } from "./api.js";
 import { Followed, unfollowMembership } from "./followed.js";
-import { askToJoin, listArrived, sync, userOf } from "./join.js";
+import { askToJoin, isListLoading, listArrived, sync, userOf } from "./join.js";
 import { parseLink, randomHex } from "./link.js";
 import { labelKey, SpaceList } from "./list.js";
 import { type SpaceParts, write } from "./parts.js";
@@ -46,6 +46,7 @@ export async function openSpaces(local: Local, options: SpacesOptions): Promise<
 class UserSpaces implements Spaces {
   all: readonly Space[] = [];
   off: readonly OffSpace[] = [];
+  isLoading: boolean;
   readonly #parts: SpaceParts;
   readonly #stem: string;
   readonly #syncsAll: boolean;
@@ -64,6 +65,7 @@ class UserSpaces implements Spaces {
     const foundation = foundationOf(local);
     const unlist: SpaceParts["unlist"] = (space, writes) => this.#unlist(space, writes);
     this.#parts = { foundation, local, list: new SpaceList(foundation, list), unlist };
+    this.isLoading = isListLoading(this.#parts);
     this.#stem = stem;
     this.#syncsAll = syncsAll;
     this.#prefixes = local.prefixes;
@@ -85,7 +87,19 @@ class UserSpaces implements Spaces {
         local.subscribe(list.prefix, changed),
         local.onEvent(({ type }) => type === "status" && this.#statusChanged()),
       );
+      if (this.isLoading) this.#endLoading().catch(failureOf);
     });
+  }
+
+  /** The subscription reports the list a little later than the status does. */
+  async #endLoading(): Promise<void> {
+    const { local, list } = this.#parts;
+    await listArrived(this.#parts, undefined);
+    const spaces: (string | undefined)[] = [];
+    for await (const { key } of local.entries(list.prefix)) spaces.push(list.spaceOf(key));
+    await this.#reconcile(spaces.filter((space) => space !== undefined));
+    this.isLoading = false;
+    if (!this.#isClosed) this.#publish();
   }
 
   readonly subscribe = (listener: () => void): (() => void) => {

@@ -1,7 +1,9 @@
 /** Which spaces a device downloads, and in which order. @see SPEC.md D-20, A-7 */
 import { describe, expect, it } from "vitest";
 import { openFiles } from "../../src/files.js";
+import { z } from "zod";
 import { memoryStorage } from "../../src/index.js";
+import { acrossSpaces, collection } from "../../src/records.js";
 import { addMembers, openSpaces } from "../../src/spaces.js";
 import { contentOf, fill } from "../support/device.js";
 import { BACKEND, startIssuer } from "../support/issuer.js";
@@ -168,6 +170,25 @@ describe('with sync: "opened"', () => {
     await bob.sync();
     expect(await all(bob.local.entries("users/bob/"))).toHaveLength(1);
   });
+});
+
+it("a new device takes no list for complete before it has the user's spaces", async () => {
+  const { addAll, ann } = await account(3, inCluster);
+  await addAll();
+  const options = { schema: z.object({ title: z.string() }) };
+  const first = await ann();
+  await first.spaces.open(prefixOf(1));
+  await collection(first.local, `${prefixOf(1)}cards/`, options).insert({ title: "milk" });
+  await first.sync();
+
+  const { local, spaces } = await ann();
+  const complete: number[][] = [];
+  acrossSpaces(local, spaces, "cards/", options).subscribe((records, isComplete) => {
+    if (isComplete) complete.push([spaces.all.length, records.length]);
+  });
+  await eventually(() => expect(complete).not.toEqual([]));
+  expect(complete[0]).toEqual([3, 1]);
+  expect(spaces.isLoading).toBe(false);
 });
 
 it("the spaces for which a copy has no room are off", async () => {
