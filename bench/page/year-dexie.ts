@@ -10,12 +10,13 @@ database.version(1).stores({
 });
 const findings = database.table<Finding>("findings");
 
-function answer(space: string, question: Question): Promise<Finding[]> {
+async function answer(space: string, question: Question): Promise<Finding[]> {
   if (question.type === "children")
     return findings.where({ space, inspection: question.inspection }).toArray();
   if (question.type === "search") {
-    const all = findings.where({ space });
-    return all.filter((each) => mentions(each, question.text)).toArray();
+    // Dexie's own `filter` walks a cursor, which is slower than reading all records at once.
+    const all = await findings.where({ space }).toArray();
+    return all.filter((each) => mentions(each, question.text));
   }
   const byDue = findings.where("[space+due]").between([space, Dexie.minKey], [space, Dexie.maxKey]);
   return byDue.limit(question.limit).toArray();

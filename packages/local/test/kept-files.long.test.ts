@@ -157,6 +157,30 @@ it("on a full device, a new photo takes the room of kept ones, and they are repo
   expect((await bobs.get(own)).type).toBe("ready");
 });
 
+it("many edits that find the device full give up kept files once, and a long import none", async () => {
+  const inner = memoryStorage();
+  const disk = { isFull: false };
+  const append: DeviceStorage["append"] = (entry) =>
+    disk.isFull
+      ? Promise.reject(new DOMException("full", "QuotaExceededError"))
+      : inner.append(entry);
+  const { bob, bobs, storage, findings, save, sync } = await start({}, { ...inner, append });
+  const bytes = 5 * 1024 * 1024;
+  await findings.insert({ photos: [await save(bytes), await save(bytes), await save(bytes)] });
+  await sync();
+  await bobs.keep("a/");
+  await untilComplete(bobs, 3 * bytes);
+  await bob.goOffline();
+
+  const many = Array.from({ length: 100_001 }, () => ({ photos: [] }));
+  await expect(findingsOf(bob.local).insertMany(many)).rejects.toThrow(/can wait for the servers/);
+  expect(bobs.kept.get("a/")?.isComplete).toBe(true);
+  disk.isFull = true;
+  await Promise.allSettled([1, 2, 3, 4].map((at) => bob.local.update(`a/${at}`, at)));
+  await untilMissing(bobs, "no-room", "no-room");
+  await eventually(async () => expect(await countFiles(storage)).toBe(1));
+});
+
 it("downloads that fill the device leave room for edits, until keep is called again", async () => {
   const room = { files: 1 };
   const { bobs, storage, add } = await start({}, smallStorage(room));

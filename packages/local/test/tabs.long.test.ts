@@ -111,6 +111,8 @@ describe.skipIf(chromiumPath === undefined)(`in Chromium${skipped}`, { timeout: 
       await other.until(TYPES, ["destroyed"]);
       const read = 'return local.get("a/1").catch(({ code }) => code);';
       expect(await other.run(read)).not.toBe("synced secret");
+      // A component may still mount, and must not throw.
+      await other.run('local.subscribe("a/", () => {})();');
       await other.run("await local.close();");
       expect(await isStored(own, "secret")).toBe(false);
       await other.reload();

@@ -278,6 +278,11 @@ export class StateChanges implements Patch {
     return new Set([...this.base.edited, ...this.rows.keys()]);
   }
 
+  /** Includes all keys with lost versions, or with changes that write an earlier value again. */
+  recoveringKeys(): Set<string> {
+    return new Set([...this.base.recovering, ...this.rows.keys()]);
+  }
+
   /** Like {@link editedKeys}, for the keys that decide who may do what. */
   accessKeys(): Set<string> {
     const keys = new Set(this.base.editedAccessKeys);

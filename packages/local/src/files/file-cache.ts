@@ -29,8 +29,8 @@ export class FileCache {
   readonly #foundation: Foundation;
   readonly #queue: FileQueue;
   readonly #storage: FileStorage;
-  #trimming: Promise<void> = Promise.resolve();
-  #nextTrim: Promise<void> | undefined;
+  #trimming: Promise<unknown> = Promise.resolve();
+  #nextTrim: Promise<unknown> | undefined;
 
   constructor(foundation: Foundation) {
     this.#foundation = foundation;
@@ -105,8 +105,11 @@ export class FileCache {
     return guarded(this.#storage.remove(this.#nameOf(file)));
   }
 
-  /** Removes what the device may not keep, and then the cached files that were used longest ago. */
-  async trim(bytesMax: number = this.cacheBytesMax): Promise<void> {
+  /**
+   * Removes what the device may not keep, and then the cached files that were used longest ago.
+   * @returns how many bytes it has removed
+   */
+  async trim(bytesMax: number = this.cacheBytesMax): Promise<number> {
     const stored = await guarded(this.#storage.list());
     // Refresh the state after listing the files, so that it is at least as new as the list.
     await this.#queue.refresh();
@@ -119,12 +122,15 @@ export class FileCache {
     const jobs = this.#queue.pending().filter(({ type }) => type === "upload");
     const uploads = new Set(jobs.map(({ file }) => this.#nameOf(file)));
     const cached = stored.filter((each) => !uploads.has(each.name) && !isNew(each));
-    let bytes = 0;
+    let [bytes, freedBytes] = [0, 0];
     for (const file of cached.sort((a, b) => b.usedAtMs - a.usedAtMs)) {
       const fits = (): boolean =>
         this.kept?.spares(file.name) || (bytes += roomOf(file)) <= bytesMax;
-      if (!(this.#mayKeep(file.name) && fits())) await guarded(this.#storage.remove(file.name));
+      if (this.#mayKeep(file.name) && fits()) continue;
+      await guarded(this.#storage.remove(file.name));
+      freedBytes += file.size;
     }
+    return freedBytes;
   }
 
   /** Trims in the background. */
@@ -133,7 +139,7 @@ export class FileCache {
   }
 
   /** Trims after a trim that is running. The calls until then share one. */
-  #trimNext(): Promise<void> {
+  #trimNext(): Promise<unknown> {
     this.#nextTrim ??= this.#trimming.then(() => {
       this.#nextTrim = undefined;
       if (this.#foundation.closed.aborted) throw closedError();

@@ -114,7 +114,8 @@ class LocalFiles implements Files {
     this.#queue.onChange((change) => this.#changed(change));
     let wasOnline = local.status.online;
     local.onEvent(({ type }) => {
-      if (type === "storage-full") this.keeper.deviceFull();
+      // The event also reports too many pending changes, which no removal of files would help.
+      if (type === "storage-full" && foundation.isStorageFull) this.keeper.deviceFull();
       if (local.status.online && !wasOnline) {
         this.#wake();
         this.keeper.retry();

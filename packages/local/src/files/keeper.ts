@@ -52,6 +52,7 @@ export interface KeeperHost {
 
 export class Keeper implements Kept {
   report: ReadonlyMap<string, KeptFiles> = new Map();
+  #isFreeing = false;
   #bytesMax = 1024 * 1024 * 1024;
   readonly #foundation: Foundation;
   readonly #queue: FileQueue;
@@ -119,9 +120,19 @@ export class Keeper implements Kept {
     return true;
   }
 
-  /** A write has found the device full. */
+  /** A write has found the device full. The writes that fail together with it need no more room. */
   deviceFull(): void {
-    if (this.makeRoom(0)) this.#cache.trim(0).catch(failureOf);
+    if (this.#isFreeing || this.#prefixes.size === 0) return;
+    this.#isFreeing = true;
+    void this.#free()
+      .catch(failureOf)
+      .finally(() => (this.#isFreeing = false));
+  }
+
+  /** The cache goes first. That trim also tells the plan which files are stored. */
+  async #free(): Promise<void> {
+    const freedBytes = await this.#cache.trim(0);
+    if (freedBytes < HEADROOM_BYTES && this.makeRoom(0)) await this.#cache.trim(0);
   }
 
   #checkLater(): void {

@@ -21,6 +21,8 @@ export interface Foundation extends Transactional {
   readonly hasServers: boolean;
   /** Whether it is connected to a server from before profiles and step-downs. */
   readonly hasOlderServer: boolean;
+  /** Whether the storage has just refused a write of this tab for lack of room. */
+  readonly isStorageFull: boolean;
   /** Fires when the copy closes. */
   readonly closed: AbortSignal;
   /** Covers the cut and the confirmed changes, for a request through the channel. */
@@ -45,12 +47,19 @@ export interface Foundation extends Transactional {
   pageOfVersions(range: Range, limit: number): Promise<Page<KeyVersions>>;
   /** Waits until reads and the feed show the transactions so far, as `page` does. */
   stored(): Promise<void>;
+  /**
+   * Lets `synced` wait for a job that may follow more prefixes after a pull, and then for these.
+   * The job must not reject.
+   *
+   * @returns removes the job
+   */
+  beforeSynced(job: () => Promise<unknown>): () => void;
   /** The values that a key shows now, without the app's schema. */
   peek(key: string): readonly ShownVersion[];
   /** The pending changes of a key that no majority has confirmed yet, oldest first. */
   unconfirmed(key: string): readonly UnconfirmedChange[];
   /** Whether the copy has any version from the servers under a prefix. */
-  hasCopied(prefix: string): boolean;
+  hasVersions(prefix: string): boolean;
   /** Says that the user waits for this key or prefix. If it is still loading, it goes first. */
   prefer(key: string): void;
   /** Follows prefixes in one step. @returns `false`, and follows none, if they are too many */

@@ -46,6 +46,7 @@ export class DeviceFoundation implements Foundation {
   readonly #writer: Writer;
   readonly #queue = new TransactionQueue();
   readonly #closingJobs = new Set<() => Promise<void>>();
+  readonly #syncingJobs = new Set<() => Promise<unknown>>();
   #owner: Owner;
 
   /** @param engine must be open */
@@ -84,6 +85,10 @@ export class DeviceFoundation implements Foundation {
     return this.engine.monitor.hasOlderServer;
   }
 
+  get isStorageFull(): boolean {
+    return this.engine.database.lacksRoom;
+  }
+
   get closed(): AbortSignal {
     return this.engine.closed;
   }
@@ -109,6 +114,11 @@ export class DeviceFoundation implements Foundation {
     if (hasEdits) monitor.unstored.add(layer);
     else monitor.unstored.delete(layer);
     monitor.update(state, prefixes);
+  }
+
+  beforeSynced(job: () => Promise<unknown>): () => void {
+    this.#syncingJobs.add(job);
+    return () => void this.#syncingJobs.delete(job);
   }
 
   async close(): Promise<void> {
@@ -153,7 +163,7 @@ export class DeviceFoundation implements Foundation {
       .map(({ serial, value, quotaError }) => ({ id: serial, value, isAtQuota: !!quotaError }));
   }
 
-  hasCopied(prefix: string): boolean {
+  hasVersions(prefix: string): boolean {
     return this.engine.state.hasVersions(prefix);
   }
 
@@ -282,10 +292,12 @@ export class DeviceFoundation implements Foundation {
     const countBefore = countWrites();
     await this.drained();
     await this.engine.synced(signal);
+    for (const job of this.#syncingJobs) await job();
     await this.housekeeper?.idle(signal);
+    const isLoading = [...this.engine.monitor.prefixes.values()].includes("loading");
     const hasWritten = countWrites() > countBefore;
     // After an abort, this throws.
-    if (hasWritten || signal?.aborted) await this.engine.synced(signal);
+    if (hasWritten || isLoading || signal?.aborted) await this.engine.synced(signal);
   }
 
   /** Any tab does this, because the user may sign in where the files are not open. */

@@ -90,6 +90,7 @@ export class LiveQuery {
   #hasNews = false;
   #working: Promise<void> | undefined;
   #isStopped = false;
+  #hasThrown = false;
 
   constructor(table: Table, query: Query, listener: Listener) {
     const { foundation } = table;
@@ -227,15 +228,29 @@ export class LiveQuery {
     readAt: number,
     before?: Hit,
   ): Hit | undefined {
-    const shared = selected(this.#table, this.#query, entry, decoded);
-    if (shared === undefined) return undefined;
-    const place = this.#order.placeOf(shared);
-    if (!this.#hits.wants(place)) return undefined;
+    const { shared, place } = this.#select(entry, decoded) ?? {};
+    if (shared === undefined || place === undefined || !this.#hits.wants(place)) return undefined;
     const hit = new Hit(this.#table, place, shared, readAt, before);
     // The app will get all of them, and copying them all at the end would block the tab.
     if (this.#limit === Infinity) hit.copy();
     this.#hasNews = true;
     return hit;
+  }
+
+  /** If `where` or `orderBy` throws for one record, the others must still stay current. */
+  #select(
+    entry: Entry,
+    decoded: Decoded | undefined,
+  ): { readonly shared: AnyRecord; readonly place: Place } | undefined {
+    try {
+      const shared = selected(this.#table, this.#query, entry, decoded);
+      return shared && { shared, place: this.#order.placeOf(shared) };
+    } catch (error) {
+      // The first error is reported as uncaught. There may be one for each record.
+      if (!this.#hasThrown) void Promise.reject(error as Error);
+      this.#hasThrown = true;
+      return undefined;
+    }
   }
 
   #deliver(isComplete: boolean): void {

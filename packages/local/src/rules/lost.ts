@@ -69,7 +69,7 @@ export function listLost(delta: StateChanges): LostOfKey[] {
     const need = needOf(key, lost);
     return need === undefined ? [] : [{ ...lost, key, isOwn: need === "own" }];
   };
-  return [...delta.editedKeys()]
+  return [...delta.recoveringKeys()]
     .flatMap((key) => delta.row(key).lost.flatMap((each) => listed(key, each)))
     .sort(bySerial);
 }

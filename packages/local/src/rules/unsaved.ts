@@ -44,17 +44,25 @@ export function findUnsaved(delta: StateChanges, tab: TabWork): Unsaved | undefi
   return { waiting, failed, isAtQuota };
 }
 
-/** @returns `refused` has the rejected changes, and the user's lost versions */
+/**
+ * The status asks after each step, which must not cost as much as the outbox is long. So this
+ * starts from the counts of the stored state, and corrects them for the few keys that differ.
+ *
+ * @returns `refused` has the rejected changes, and the user's lost versions
+ */
 function countChanges(delta: StateChanges): { pending: number; refused: number } {
-  const { pendingCount, rejectedCount, recovering } = delta.base;
-  // The status asks after each step, which must not cost as much as the outbox is long.
-  if (delta.rows.size === 0 && recovering.size === 0)
-    return { pending: pendingCount, refused: rejectedCount };
-  const rows = Array.from(delta.editedKeys(), (key) => delta.row(key));
-  // The rescue of another user's record is not this user's work.
-  const pending = rows
-    .flatMap(({ changes }) => changes.filter((each) => !isWrittenBackBy(each, "bystander")))
-    .reduce((sum, { merged }) => sum + 1 + (merged?.others.length ?? 0), 0);
-  const lost = listLost(delta).filter(({ isOwn }) => isOwn);
-  return { pending, refused: rows.flatMap(({ rejected }) => rejected).length + lost.length };
+  const { base } = delta;
+  const count = (changes: readonly Change[]): number =>
+    changes.reduce((sum, { merged }) => sum + 1 + (merged?.others.length ?? 0), 0);
+  const keys = delta.recoveringKeys();
+  let [pending, refused] = [base.pendingCount, base.rejectedCount];
+  for (const key of keys) {
+    const [row, stored] = [delta.row(key), base.row(key)];
+    // The rescue of another user's record is not this user's work.
+    const own = row.changes.filter((each) => !isWrittenBackBy(each, "bystander"));
+    pending += count(own) - count(stored.changes);
+    refused += row.rejected.length - stored.rejected.length;
+  }
+  if (keys.size > 0) refused += listLost(delta).filter(({ isOwn }) => isOwn).length;
+  return { pending, refused };
 }

@@ -90,7 +90,7 @@ export class Roster {
 
   /** A denial has taken the key of the step-down with it, or the copy has never had that key. */
   #isShutOut(): boolean {
-    return this.state() === "denied" && !this.#foundation.hasCopied(this.key.space);
+    return this.state() === "denied" && !this.#foundation.hasVersions(this.key.space);
   }
 
   /** The users who have a key for their role. */

@@ -39,7 +39,10 @@ export async function openSpaces(local: Local, options: SpacesOptions): Promise<
   if (which !== "all" && which !== "opened")
     throw new InvalidOptionError('sync must be "all" or "opened"');
   const spaces = new UserSpaces(local, list, prefix, which === "all");
-  await spaces.start();
+  await spaces.start().catch((error: unknown) => {
+    spaces.close();
+    throw error;
+  });
   return spaces;
 }
 
@@ -76,30 +79,18 @@ class UserSpaces implements Spaces {
   }
 
   /** Resolves when `all` and `off` have the list as the copy has it now. */
-  start(): Promise<unknown> {
-    const { local, list } = this.#parts;
-    return new Promise((resolve) => {
-      const changed = (reads: readonly { readonly key: string }[]): void => {
-        const spaces = reads.flatMap(({ key }) => list.spaceOf(key) ?? []);
-        resolve(this.#reconcile(spaces).catch(failureOf));
-      };
-      this.#ends.push(
-        local.subscribe(list.prefix, changed),
-        local.onEvent(({ type }) => type === "status" && this.#statusChanged()),
-      );
-      if (this.isLoading) this.#endLoading().catch(failureOf);
-    });
-  }
-
-  /** The subscription reports the list a little later than the status does. */
-  async #endLoading(): Promise<void> {
-    const { local, list } = this.#parts;
-    await listArrived(this.#parts, undefined);
-    const spaces: (string | undefined)[] = [];
-    for await (const { key } of local.entries(list.prefix)) spaces.push(list.spaceOf(key));
-    await this.#reconcile(spaces.filter((space) => space !== undefined));
-    this.isLoading = false;
-    if (!this.#isClosed) this.#publish();
+  async start(): Promise<void> {
+    const { local, foundation, list } = this.#parts;
+    const changed = (keys: readonly string[]): Promise<unknown> =>
+      this.#reconcile(keys.flatMap((key) => list.spaceOf(key) ?? [])).catch(failureOf);
+    this.#ends.push(
+      foundation.watch(list.prefix, (keys) => void changed(keys)),
+      foundation.beforeSynced(() => this.#turn),
+      local.onEvent(({ type }) => type === "status" && this.#statusChanged()),
+    );
+    const keys: string[] = [];
+    for await (const { key } of local.entries(list.prefix)) keys.push(key);
+    await changed(keys);
   }
 
   readonly subscribe = (listener: () => void): (() => void) => {
@@ -301,6 +292,15 @@ class UserSpaces implements Spaces {
     for (const each of stale) each.renew();
     if (stale.length > 0) this.#publish();
     if (before !== now) this.#adjust();
+    if (this.isLoading && !isListLoading(this.#parts)) this.#endLoading();
+  }
+
+  /** Its turn comes after that of the entries which have just arrived. */
+  #endLoading(): void {
+    void this.#inTurn(async () => {
+      this.isLoading = false;
+      this.#publish();
+    });
   }
 
   /** It fails if the copy has no room for more prefixes. */

@@ -176,6 +176,11 @@ export class Database {
     }
   }
 
+  /** Whether the last attempt to store an edit, or a step of the sync, found no room. */
+  get lacksRoom(): boolean {
+    return this.#hasRefused || this.isFull;
+  }
+
   get #isEvicted(): boolean {
     return this.#loss === "empty" && this.#log.origin !== 0;
   }

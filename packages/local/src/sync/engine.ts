@@ -165,6 +165,7 @@ export class Engine {
 
   /** Lets the loading prefix of a key go first, in whichever tab syncs. */
   prefer(key: string): void {
+    if (this.closed.aborted) return;
     for (const [prefix, state] of this.monitor.prefixes) {
       if (state !== "loading" || !key.startsWith(prefix) || prefix === this.#preferred[0]) continue;
       this.#tabs?.prefer(prefix);

@@ -253,20 +253,22 @@ class Provider implements DocProvider {
     void this.#compactor.advance().catch(failureOf);
   }
 
-  /** Resolves `doc.whenSynced`. A copy can be online before it has a space that is new. */
-  #reportSynced(): void {
+  /** A copy can be online before it has a space that is new. */
+  get #isCurrent(): boolean {
     const { status, prefixes } = this.#local;
-    if (this.#doc.isSynced || !status.online || !this.#feed.isCurrent) return;
-    const isCopied = [...prefixes].some(
-      ([each, state]) => state === "current" && this.#prefix.startsWith(each),
-    );
-    if (isCopied) this.#doc.emit("sync", [true, this.#doc]);
+    const isCopied = ([prefix, state]: readonly [string, string]): boolean =>
+      state === "current" && this.#prefix.startsWith(prefix);
+    return status.online && this.#feed.isCurrent && [...prefixes].some(isCopied);
+  }
+
+  /** Resolves `doc.whenSynced`. */
+  #reportSynced(): void {
+    if (!this.#doc.isSynced && this.#isCurrent) this.#doc.emit("sync", [true, this.#doc]);
   }
 
   /** Waits for a current copy. A snapshot of an old one could bring back a deleted document. */
   #catchUp(): void {
-    const isCurrent = this.#local.status.online && this.#feed.isCurrent;
-    if (this.#hasCaughtUp || !isCurrent || this.#updates.pending.length > 0) return;
+    if (this.#hasCaughtUp || !this.#isCurrent || this.#updates.pending.length > 0) return;
     this.#hasCaughtUp = true;
     void this.#compactor.catchUp().catch(failureOf);
   }

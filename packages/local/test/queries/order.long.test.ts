@@ -2,7 +2,7 @@
 import { describe, expect, onTestFinished, test } from "vitest";
 import type { z } from "zod";
 import { memoryStorage } from "../../src/index.js";
-import { collection } from "../../src/records.js";
+import { collection, transact } from "../../src/records.js";
 import { Card, cardsOf } from "../support/cards.js";
 import { all, eventually, open, startWorld } from "../support/world.js";
 
@@ -32,6 +32,27 @@ test("orderBy sorts lists and subscriptions", async () => {
   await cards.update("1", { assignee: "ann" });
   await cards.update("2", { title: "c" });
   await eventually(() => expect(shown).toEqual(["2", "1"]));
+});
+
+test("an orderBy that throws for one record is reported, and the others stay current", async () => {
+  const errors: unknown[] = [];
+  const ofRunner = process.listeners("unhandledRejection");
+  process.removeAllListeners("unhandledRejection").on("unhandledRejection", (e) => errors.push(e));
+  onTestFinished(() => {
+    process.removeAllListeners("unhandledRejection");
+    for (const listener of ofRunner) process.on("unhandledRejection", listener);
+  });
+  const cards = cardsOf(await open());
+  await cards.insertMany(["1", "2"].map((id) => ({ id, title: id, assignee: "ann" })));
+  let shown: string[] = [];
+  const orderBy = (card: z.output<typeof Card>) => card.assignee!.length;
+  onTestFinished(cards.subscribe((list) => (shown = list.map(({ title }) => title)), { orderBy }));
+  await eventually(() => expect(shown).toEqual(["1", "2"]));
+  await transact((tx) => {
+    tx.update(cards, "1", { assignee: undefined });
+    tx.update(cards, "2", { title: "new" });
+  });
+  await eventually(() => expect([shown, errors]).toEqual([["new"], [expect.any(TypeError)]]));
 });
 
 describe.each(["a copy", "a client"])("through %s", (store) => {

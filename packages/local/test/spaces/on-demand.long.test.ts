@@ -191,6 +191,14 @@ it("a new device takes no list for complete before it has the user's spaces", as
   expect(spaces.isLoading).toBe(false);
 });
 
+it("synced() on a new device waits for the spaces of the list that it brings", async () => {
+  const { addAll, ann } = await account(3, inCluster);
+  await addAll();
+  const { spaces, sync } = await ann();
+  await sync();
+  expect(spaces.all.map(({ state }) => state)).toEqual(["current", "current", "current"]);
+});
+
 it("the spaces for which a copy has no room are off", async () => {
   const { addAll, ann } = await account(260, inCluster);
   await addAll();
