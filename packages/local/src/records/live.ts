@@ -247,7 +247,7 @@ export class LiveQuery {
       return shared && { shared, place: this.#order.placeOf(shared) };
     } catch (error) {
       // The first error is reported as uncaught. There may be one for each record.
-      if (!this.#hasThrown) void Promise.reject(error as Error);
+      if (!this.#hasThrown) void Promise.reject(error);
       this.#hasThrown = true;
       return undefined;
     }

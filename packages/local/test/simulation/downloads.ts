@@ -54,7 +54,7 @@ export async function checkJoin(world: World, edge: Edge, all: readonly Device[]
     for (let count = 0; count < 8; count++)
       for (const name of servers.names) writeOther(world, name, false);
   };
-  const actions = [
+  const actions: (() => unknown)[] = [
     () => writer.edit(),
     () => writer.replace(random.pick(["b/1", "b/2"])),
     () => writer.replace("a/1"),
