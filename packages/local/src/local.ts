@@ -30,7 +30,7 @@ import type {
 } from "./api.js";
 import { checkMoves } from "./check-moves.js";
 import { checkOptions } from "./check-options.js";
-import { resendFiles } from "./device/files/uploaded.js";
+import { resendFiles } from "./device/files/jobs.js";
 import { LargePrefixes } from "./device/large-prefixes.js";
 import { destroy } from "./device/lifecycle.js";
 import { timeOf } from "./device/meta.js";

@@ -60,6 +60,21 @@ it("uploads the user's own files again on resend, and no others", async () => {
   expect(openFiles(ann).pending).toEqual([]);
 });
 
+it("a file that only the device has is unsaved, even if its record has survived", async () => {
+  const { cluster, ann, fetch } = await start();
+  const files = openFiles(ann);
+  const file = await files.save("a+files/", new Blob(["own"]));
+  await sync(ann);
+  await cluster.restore();
+  await sync(ann);
+  expect(files.pending).toMatchObject([{ file, isFailed: true, error: { code: "VC_LOST" } }]);
+  expect(ann.status.unsaved).toMatchObject({ waiting: 0, failed: 1 });
+  await expect(ann.destroy()).rejects.toMatchObject({ detail: "changes-pending" });
+  await files.retry(file);
+  await sync(ann);
+  expect([await fetch(file), ann.status.unsaved]).toEqual(["own", undefined]);
+});
+
 it("does so by itself with afterReset, even if the files are opened only later", async () => {
   const options = { storage: memoryStorage(), afterReset: "resend" } as const;
   const { cluster, device, ann, fetch } = await start(options);

@@ -79,6 +79,10 @@ export interface Meta {
 export interface UploadedFile extends Pick<FileJob, "file" | "owner"> {
   /** How often a check was asked for since the last one ended. */
   readonly checks?: number | undefined;
+  /** The count of cuts when the upload ended. Earlier releases do not set it. */
+  readonly cuts?: number | undefined;
+  /** Whether the user must agree to another upload. Earlier releases upload it at once. */
+  readonly needsConsent?: boolean | undefined;
 }
 
 export interface FileSweep extends Pick<FileJob, "file" | "owner" | "resets"> {

@@ -21,6 +21,7 @@ import { cancelEdit, findErasedEdit } from "../rules/records/cancel-edit.js";
 import { cancelDelete } from "../rules/records/cancel-delete.js";
 import { declareCollection, needsDeclaring } from "../rules/records/collections.js";
 import { rescueAsBystander } from "../rules/records/rescue.js";
+import { rememberRemovals } from "../rules/spaces/losses.js";
 import { listLostRoles, type LostRole } from "../rules/spaces/review.js";
 import { isUnsettled } from "../rules/spaces/unsettled.js";
 import type { StepKind } from "../storage/database.js";
@@ -178,9 +179,10 @@ export class DeviceFoundation implements Foundation {
 
   unfollowSettled(space: string): Promise<boolean> {
     return this.lastStep((delta) => {
-      const isSettled = !isUnsettled(delta, space);
-      if (isSettled) unfollow(delta, space);
-      return isSettled;
+      if (isUnsettled(delta, space)) return false;
+      rememberRemovals(delta, space);
+      unfollow(delta, space);
+      return true;
     }, "free");
   }
 

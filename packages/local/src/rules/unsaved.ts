@@ -1,5 +1,6 @@
 /** What the app is told about the work that only this device has. @see SPEC.md D-7, D-14 */
 import { liveJobs } from "../device/files/failed.js";
+import { dueChecks } from "../device/files/uploaded.js";
 import { originalsOf } from "../device/outbox/merged.js";
 import { bySerial, type Change, type StateChanges } from "../device/state.js";
 import { listLost } from "./lost.js";
@@ -36,7 +37,8 @@ export interface TabWork {
 export function findUnsaved(delta: StateChanges, tab: TabWork): Unsaved | undefined {
   const { pending, refused } = countChanges(delta);
   const jobs = liveJobs(delta);
-  const waiting = pending + jobs.length;
+  // After a restore, a file is not known to be saved until the device has checked it.
+  const waiting = pending + jobs.length + dueChecks(delta.meta).length;
   const failed = refused + delta.meta.files.length - jobs.length + tab.unstored;
   if (waiting + failed === 0) return undefined;
   const isAtQuota =

@@ -3,15 +3,25 @@ import { useMemo, useState } from "react";
 import type { Local } from "../api.js";
 import { foundationOf } from "../foundation/index.js";
 import { useUntilUnmount } from "../use-until-unmount.js";
-import type { Profile, Space, Spaces, SpacesOptions } from "./api.js";
+import type { OffSpace, Profile, Space, Spaces, SpacesOptions } from "./api.js";
 import { openSpaces } from "./spaces.js";
 
-/** The result of {@link useSpaces}. Both are `undefined` until the list is read. */
+/** The result of {@link useSpaces}. `spaces` and `all` are `undefined` until the list is read. */
 export type ShownSpaces =
-  | { readonly spaces: Spaces; readonly all: readonly Space[] }
-  | { readonly spaces: undefined; readonly all: undefined };
+  | {
+      readonly spaces: Spaces;
+      readonly all: readonly Space[];
+      readonly off: readonly OffSpace[];
+      readonly isLoading: boolean;
+    }
+  | {
+      readonly spaces: undefined;
+      readonly all: undefined;
+      readonly off: readonly OffSpace[];
+      readonly isLoading: boolean;
+    };
 
-const NOT_OPEN: ShownSpaces = { spaces: undefined, all: undefined };
+const NOT_OPEN: ShownSpaces = { spaces: undefined, all: undefined, off: [], isLoading: true };
 
 /**
  * Opens the user's spaces, and renders again when one of them changes. If they cannot be opened,
@@ -28,7 +38,8 @@ export function useSpaces(local: Local | undefined, options: SpacesOptions): Sho
     let isActive = true;
     const follow = (spaces: Spaces): Spaces => {
       const show = (): void => {
-        if (isActive) setOpened({ key, shown: { spaces, all: spaces.all } });
+        const { all, off, isLoading } = spaces;
+        if (isActive) setOpened({ key, shown: { spaces, all, off, isLoading } });
       };
       spaces.subscribe(show);
       show();

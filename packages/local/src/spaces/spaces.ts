@@ -229,7 +229,6 @@ class UserSpaces implements Spaces {
         else this.#showOff(space);
       }
       if (listed.length === 0 && left.length === 0) return;
-      this.off = [...this.#off.values()].sort(byPrefix);
       this.#publish();
       this.#adjust();
     });
@@ -312,6 +311,10 @@ class UserSpaces implements Spaces {
 
   #publish(): void {
     this.all = [...this.#followed.values()].map(({ now }) => now).sort(byPrefix);
+    // Most calls are for a change of members, and there may be thousands of spaces that are off.
+    const isSame = (each: OffSpace): boolean => this.#off.get(each.prefix) === each;
+    if (this.off.length !== this.#off.size || !this.off.every(isSame))
+      this.off = [...this.#off.values()].sort(byPrefix);
     for (const listener of this.#listeners) queueMicrotask(listener);
   }
 }

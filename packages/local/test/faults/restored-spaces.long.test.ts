@@ -63,6 +63,29 @@ describe.each([
   { how: "restore", size: 3 },
   { how: "rollBack", size: 1 },
 ] as const)("after $how of $size", ({ how, size }) => {
+  it("a removal in a space that the device has dropped is sent again before new edits", async () => {
+    const team = await startTeam(size);
+    const { ann, prefix } = team;
+    await team.join("bob", "writer");
+    await ann.sync();
+    await team.cluster.backUp();
+    await ann.space().remove("app:bob");
+    await ann.sync();
+    ann.spaces.close();
+    const spaces = await openSpaces(ann.local, { list: "users/ann/spaces/", sync: "opened" });
+    await spaces.drop(prefix);
+    await team.disconnect();
+    await team.cluster[how]();
+    await ann.sync();
+    await spaces.open(prefix);
+    await ann.local.update(`${prefix}secret`, 1);
+    await ann.sync();
+    expect([await team.stored("members/app:bob"), await team.stored("secret")]).toEqual([
+      "none",
+      1,
+    ]);
+  });
+
   it("a member who had left does not delay another writer", async () => {
     const team = await startTeam(size);
     const bob = await team.join("bob", "writer");

@@ -3,7 +3,7 @@ import { CausalContext, dotsEqual, VersionVector } from "@vclock/clock";
 import type { Receipt } from "@vclock/protocol";
 import { isWithin } from "@vclock/protocol/internal";
 import { assert } from "../assert.js";
-import { resendFiles } from "../files/uploaded.js";
+import { checkFilesAfterPull } from "../files/uploaded.js";
 import { type Pair, withinTest } from "../key-order.js";
 import { listActivePrefixes, timeOf } from "../meta.js";
 import { noticeRestore, type RestoreEvidence } from "../outbox/restore.js";
@@ -81,8 +81,7 @@ export function install(
     shouldResend,
     nowMs,
   });
-  // The servers can lose files without a reset, because the cut does not have their keys.
-  if (options.resends && delta.meta.forks !== before.forks) resendFiles(delta);
+  checkFilesAfterPull(delta, before, options.resends);
   if (options.reading !== undefined) correctTime(delta, options.reading);
   endLeases(delta, before.syncedAtMs ?? 0);
   return "done";

@@ -7,10 +7,11 @@
 import { tagOf } from "@vclock/protocol/internal";
 import { StoreFullError } from "@vclock/sdk";
 import type { FileJob, Meta, Owner, UploadedFile } from "../meta.js";
+import { mayActFor } from "../owner.js";
 import type { StateChanges, Failure } from "../state.js";
 import { barredUploads, liveJobs } from "./failed.js";
 import { startSweeps } from "./sweeps.js";
-import { forgetUpload } from "./uploaded.js";
+import { checkFiles, forgetUpload } from "./uploaded.js";
 
 type FileRef = FileJob["file"];
 
@@ -22,6 +23,8 @@ export interface PendingJob extends Pick<FileJob, "type" | "file"> {
 }
 
 export const JOBS_MAX = 1_000;
+
+const LOST = { code: "VC_LOST", message: "The servers have lost this file in a restore" };
 
 const BARRED: Failure = {
   code: "VC_NOT_ALLOWED",
@@ -71,12 +74,20 @@ export function add(
 /** Queues the upload of a file that the servers have lost. */
 export function addAgain(
   delta: StateChanges,
-  { file, owner }: UploadedFile,
+  { file, owner, needsConsent }: UploadedFile,
   resentAtMs: number,
 ): void {
   if (jobOf(delta.meta, file) !== undefined) return;
   // It counts as started, so that a delete reaches the servers and the other devices.
   append(delta, { type: "upload", file, owner, resets: delta.meta.resets, sent: 0, resentAtMs });
+  if (needsConsent) setJob(delta, file, { isFailed: true, error: LOST });
+}
+
+/** Uploads the user's lost files again: those that checks have found, and those that they will. */
+export function resendFiles(delta: StateChanges): void {
+  checkFiles(delta, true);
+  for (const { file, owner, error } of delta.meta.files)
+    if (error?.code === LOST.code && mayActFor(owner, delta.meta.owner)) retry(delta, file);
 }
 
 /** Starts a guest's jobs over under new keys. @param keys by the old ones */

@@ -12,6 +12,7 @@ import {
   isWeaker,
   isWithin,
   memberOf,
+  MEMBERS,
   type Role,
   roleIn,
   spaceKeyOf,
@@ -22,15 +23,18 @@ import { isIn, isSameVersion, returned } from "../../device/cut/compare.js";
 import { type Meta, timeOf } from "../../device/meta.js";
 import type { Restored } from "../../device/rules.js";
 import type { Change, StateChanges, Lost, StoredVersion } from "../../device/state.js";
+import { isRemoval } from "./changes.js";
 
-/** Beyond this many, the device forgets its oldest step-down. */
+/** Beyond this many, the device forgets its oldest step-down, or its oldest removal. */
 const SPACE_STATES_MAX = 100;
 /** By how much the clocks of two servers may differ. */
 const SKEW_MS = 30_000;
 
 /** What these rules store in the device's meta. Earlier releases ignore it. */
 export interface SpacesMeta extends Meta {
-  /** The latest step-downs that this device has sent. */
+  /**
+   * The latest step-downs that this device has sent, and removals in spaces that it has dropped.
+   */
   readonly spaceStates?: readonly { readonly key: string; readonly version: StoredVersion }[];
 }
 
@@ -62,10 +66,33 @@ export function isStepDown(key: string): boolean {
  */
 export function rememberSpaceState(delta: StateChanges, { key, value, dot, atMs }: Change): void {
   if (value === undefined || dot === undefined || !isStepDown(key)) return;
-  const { spaceStates = [], owner }: SpacesMeta = delta.meta;
-  const others = spaceStates.filter((each) => each.key !== key);
-  const own = { key, version: { dot, value, writtenAtMs: atMs, user: owner.user } };
-  delta.setMeta<SpacesMeta>({ spaceStates: [...others, own].slice(-SPACE_STATES_MAX) });
+  remember(delta, key, { dot, value, writtenAtMs: atMs, user: delta.meta.owner.user });
+}
+
+/**
+ * Remembers the removals in a space that is about to leave the device. Otherwise Ann could open it
+ * again after a restore, and write to Bob, whom she has removed.
+ */
+export function rememberRemovals(delta: StateChanges, space: string): void {
+  for (const key of delta.keys(space + MEMBERS)) {
+    const removal = delta
+      .row(key)
+      .versions.find(
+        ({ value, user }) => isRemoval(delta.meta, { key, value }) && user !== memberOf(key),
+      );
+    if (removal === undefined) continue;
+    const { dot, value, writtenAtMs, user } = removal;
+    remember(delta, key, { dot, value, writtenAtMs, user });
+  }
+}
+
+function remember(delta: StateChanges, key: string, version: StoredVersion): void {
+  const { spaceStates = [] }: SpacesMeta = delta.meta;
+  const all = [...spaceStates.filter((each) => each.key !== key), { key, version }];
+  all.sort((a, b) => (a.version.writtenAtMs ?? 0) - (b.version.writtenAtMs ?? 0));
+  const latest = (areStepDowns: boolean): typeof all =>
+    all.filter((each) => isStepDown(each.key) === areStepDowns).slice(-SPACE_STATES_MAX);
+  delta.setMeta<SpacesMeta>({ spaceStates: [...latest(true), ...latest(false)] });
 }
 
 /** Notes the lost roles and step-downs. Runs before the rows get their new versions. */
@@ -80,8 +107,11 @@ export function keepLostMembership(delta: StateChanges, restored: Restored): voi
   const { spaceStates = [] }: SpacesMeta = delta.meta;
   const kept = spaceStates.filter(({ version }) => isIn(restored.safe, version));
   if (kept.length === spaceStates.length) return;
-  for (const each of spaceStates)
-    if (!kept.includes(each)) keepState(delta, each.key, each.version);
+  for (const each of spaceStates) {
+    // If the space is back on the device, its keys have told the member's latest role.
+    const isOutdated = !isStepDown(each.key) && isWithin(delta.meta.copied, each.key);
+    if (!kept.includes(each) && !isOutdated) keepState(delta, each.key, each.version);
+  }
   delta.setMeta<SpacesMeta>({ spaceStates: kept });
 }
 
