@@ -22,7 +22,7 @@ it.each(FILE_CANARIES)("finds the canary: %s", { timeout: 1_200_000 }, (_, check
     first,
     check,
     withCanary: (seed) => simulateFiles(seed, canary),
-    without: simulateFiles,
+    without: (seed) => simulateFiles(seed, { scene: canary.scene }),
   }),
 );
 

@@ -7,6 +7,8 @@ import { RemoteFile } from "../../../src/files/remote.js";
 import { Sender } from "../../../src/files/sender.js";
 import { patch } from "../canaries.js";
 import type { SpaceCanary } from "../spaces/run.js";
+import type { FileCanary } from "./run.js";
+import { resendDeleted } from "./scenes.js";
 
 /** Changes the argument of a method. */
 function given(
@@ -36,15 +38,18 @@ function skips(type: string): SpaceCanary {
 }
 
 /** The fault, the check that finds it, and the first seed in which it does. */
-export const FILE_CANARIES: readonly (readonly [string, string, number, SpaceCanary])[] = [
+export const FILE_CANARIES: readonly (readonly [string, string, number, FileCanary])[] = [
   ["a delete is not repeated", "leak", 152, skips("sweep")],
   ["an upload above the quota keeps its chunks", "quota", 4, skips("release")],
   ["a lost file is not uploaded again", "lost", 3, skips("check")],
   [
     "a delete is not repeated after a reset",
     "back",
-    339,
-    patch(RemoteFile, "isRestored", () => async () => true),
+    1,
+    {
+      ...patch(RemoteFile, "isRestored", () => async () => true),
+      scene: { play: resendDeleted, needs: "restores" },
+    },
   ],
   [
     "a resumed upload trusts its earlier chunks",

@@ -27,19 +27,24 @@ import {
 import { FileDevice, type Network } from "./device.js";
 import { FileEdge } from "./edge.js";
 import { type Cast, checkHealed, QUOTA_BYTES } from "./oracle.js";
-import { SCENES } from "./scenes.js";
+import { type Scene, SCENES } from "./scenes.js";
 
 const STEPS = 50;
 const FILES_MAX = 7;
 
+export interface FileCanary extends SpaceCanary {
+  /** In place of the seed's own. */
+  readonly scene?: Scene;
+}
+
 /** @returns how often rare things happened. @throws Violation */
 export async function simulateFiles(
   seed: number,
-  canary: SpaceCanary = {},
+  canary: FileCanary = {},
 ): Promise<ReadonlyMap<string, number>> {
   const random = new Random(BigInt(seed));
   // Half of the runs start with a scene.
-  const scene = SCENES[seed % (2 * SCENES.length)];
+  const scene = canary.scene ?? SCENES[seed % (2 * SCENES.length)];
   const quota = scene?.needs === "quota" || random.chance(0.25) ? QUOTA_BYTES : undefined;
   const servers = random.chance(0.2) ? new Sites(random, quota) : new Cluster(random, false, quota);
   const world = new World(random, servers, {});

@@ -2,11 +2,11 @@
 import { CHUNK_BYTES } from "../../../src/files/layout.js";
 import { fail } from "../history.js";
 import { CARL, SPACE } from "../spaces/edge.js";
-import { demoteCarl, halfUpload, removeBob, restore, save } from "./actions.js";
+import { deleteFile, demoteCarl, halfUpload, removeBob, restore, save } from "./actions.js";
 import type { FileDevice, Network, Tab } from "./device.js";
 import type { Cast } from "./oracle.js";
 
-interface Scene {
+export interface Scene {
   readonly needs?: "quota" | "restores";
   /** Of the second device. */
   readonly network?: Network;
@@ -66,6 +66,22 @@ async function restoreDuringUpload(cast: Cast): Promise<void> {
   await halfUpload(cast, ...deviceAt(cast, 1));
   if (cast.hasRestores) await restore(cast);
   await cast.world.run(5_000);
+}
+
+/** Ann's device uploads a file again, before the device that has deleted it returns. */
+export async function resendDeleted(cast: Cast): Promise<void> {
+  const { world } = cast;
+  const [[device, tab], [other, othersTab]] = [deviceAt(cast, 1), deviceAt(cast, 2)];
+  const saved = await save(cast, device, tab, 10);
+  await world.run(3_000);
+  device.link.state = "down";
+  await deleteFile(othersTab, saved);
+  await othersTab.local.update(`${SPACE}title`, "public");
+  await world.run(3_000);
+  other.link.state = "down";
+  if (cast.hasRestores) await restore(cast);
+  device.link.state = "up";
+  await world.run(30_000);
 }
 
 async function exceedQuota(cast: Cast): Promise<void> {
