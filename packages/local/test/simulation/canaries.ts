@@ -375,7 +375,7 @@ export const CANARIES: readonly (readonly [
     "D-11",
     "an increment gets a new id when it is sent again",
     "counter",
-    33,
+    58,
     needing(
       "backups",
       changed(({ isRetry, id }) => (isRetry ? { id: `${id}+`, isRetry: undefined } : {})),

@@ -38,7 +38,7 @@ export const SPACE_CANARIES: readonly (readonly [string, number, SpaceCanary])[]
   ],
   [
     "the writer has no session",
-    192,
+    194,
     {
       asked: (request) =>
         isWrite(request) && !changesBob(request)
@@ -81,7 +81,7 @@ export const SPACE_CANARIES: readonly (readonly [string, number, SpaceCanary])[]
   ],
   [
     "a role replaces a removal that came after its check",
-    222,
+    235,
     {
       step: (request, { asked }) =>
         changesBob(asked) && isWrite(asked) && isWrite(request)

@@ -66,7 +66,7 @@ export const RESTORE_CANARIES: readonly (readonly [string, string, number, Space
     11,
     changing((lost, { member }) => (member === BOB ? { ...lost, isChoice: true } : lost)),
   ],
-  ["an admin's decision does not end the wait", "progress", 787, dated(2 ** 50)],
+  ["an admin's decision does not end the wait", "progress", 911, dated(2 ** 50)],
   ["a reader sends a lost removal", "rejected", 13, sending(RITA, BOB)],
   ["an admin sends a lost member unasked", "raised", 1, sending(ANN, JON)],
   [
@@ -80,7 +80,7 @@ export const RESTORE_CANARIES: readonly (readonly [string, string, number, Space
   [
     "a step-down is not sent again",
     "undone",
-    11,
+    13,
     forgetting(({ key }) => key.endsWith(STEPPED_DOWN)),
   ],
 ];
