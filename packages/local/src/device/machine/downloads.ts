@@ -16,7 +16,7 @@ import { MessageSizer } from "../network/message-sizer.js";
 import { refuse } from "../prefixes.js";
 import type { Failure } from "../state.js";
 import type { Access } from "./access.js";
-import { type PageAnswer, Pages } from "./pages.js";
+import { PAGE_BYTES_MAX, type PageAnswer, Pages } from "./pages.js";
 
 /**
  * Each download costs a few round trips and a rewrite of the storage, but a reload loses a whole
@@ -30,7 +30,7 @@ const DOWNLOADS_MAX = 4;
 const COPY_PULLS_MAX = 2;
 const SMALL_PULLS = 1 / 128;
 /** Other users' edits queue behind the pages that are on their way. So these are few and short. */
-const PAGE_BYTES_MAX = 256 * 1024;
+const USUAL_PAGE_BYTES_MAX = 256 * 1024;
 const WINDOW_SHARE = 0.4;
 
 interface Download {
@@ -45,7 +45,7 @@ export class Downloads {
   readonly #core: Core;
   readonly #connector: Connector;
   readonly #access: Access;
-  readonly #sizer = new MessageSizer(PAGE_BYTES_MAX);
+  readonly #sizer = new MessageSizer(PAGE_BYTES_MAX, USUAL_PAGE_BYTES_MAX);
   readonly #backoff: Backoff;
   /** Only the first one runs. */
   #all: Download[] = [];

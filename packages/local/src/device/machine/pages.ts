@@ -12,6 +12,8 @@ import type { Now } from "../network/io.js";
 import type { MessageSizer } from "../network/message-sizer.js";
 import { Stream } from "./stream.js";
 
+export const PAGE_BYTES_MAX: number = 1024 * 1024;
+
 export type PageAnswer = Answer<ChangesReply | ReadReply>;
 
 export interface NextOptions {

@@ -20,7 +20,7 @@ import type { Now, Progress } from "../network/io.js";
 import type { Connector } from "../network/connector.js";
 import { MessageSizer } from "../network/message-sizer.js";
 import { Downloads } from "./downloads.js";
-import { type PageAnswer, Pages } from "./pages.js";
+import { PAGE_BYTES_MAX, type PageAnswer, Pages } from "./pages.js";
 import { Stream } from "./stream.js";
 import { isLive, isOtherCluster, type Survey, survey } from "./survey.js";
 import { Timekeeper } from "./timekeeper.js";
@@ -41,7 +41,6 @@ const WITNESS_MS = 80 * 86_400_000;
  * A cut with more keys is installed after a pause, so that the tab can run after the last reply.
  */
 const LONG_INSTALL_KEYS = 20_000;
-const PAGE_BYTES_MAX = 1024 * 1024;
 
 const BEHIND: Failure = {
   code: "VC_BEHIND",
