@@ -149,6 +149,25 @@ it("waits with its changes while the token is bad", async () => {
   expect(await (await world.client("ann")).get("a/1")).toBe(1);
 });
 
+it("takes a good token that comes during another attempt with the bad one", async () => {
+  const ann = { read: ["a/"], watch: ["a/"], write: ["a/"] };
+  const world = await startWorld({ accessFile: await accessFileOf({ ann }) });
+  let token = "stale";
+  let onToken = (): void => {};
+  const { local, link, events, sync } = await world.device({ token: () => (onToken(), token) });
+  await local.update("a/1", 1);
+  await eventually(() => expect(events).toMatchObject([{ type: "signed-out" }]));
+  await new Promise<void>((resolve) => (onToken = resolve));
+  link.delay(400);
+  // This waits for the steps that the token has caused.
+  await local.update("a/2", 2);
+  await local.update("a/3", 3);
+  token = "ann";
+  const synced = sync();
+  await eventually(() => expect(local.status).toMatchObject({ pending: 0, user: "ann" }));
+  await synced;
+});
+
 it("sends its changes to a server that has lost its data, and says so", async () => {
   const world = await startWorld();
   const { local, events, sync, goOffline } = await world.device({ timeoutMs: 100 });

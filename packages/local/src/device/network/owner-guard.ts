@@ -4,7 +4,7 @@
  *
  * @see SPEC.md D-12
  */
-import { admitted, mayActFor, signIn, turnedAway } from "../owner.js";
+import { admitted, isOfJwt, mayActFor, signIn, turnedAway } from "../owner.js";
 import type { StateChanges } from "../state.js";
 import type { Connection } from "./connection.js";
 import type { Core } from "./core.js";
@@ -13,6 +13,8 @@ export class OwnerGuard {
   readonly #core: Core;
   /** How many steps that change the owner are being stored. */
   #storing = 0;
+  /** The subject of the last token that a server has refused, unless it was a JWT. */
+  #refused: string | undefined;
 
   constructor(core: Core) {
     this.#core = core;
@@ -32,11 +34,15 @@ export class OwnerGuard {
   tookToken(subject: string, isFirst: boolean): void {
     const { config, meta } = this.#core;
     const serial = (isFirst ? config.openedAt : undefined) ?? Infinity;
-    if (subject !== meta.owner.subject) this.#store((delta) => signIn(delta, subject, serial));
+    // A refused token must not own the copy during each new attempt. If a valid token ended that
+    // attempt, its user would count as another one for good.
+    if (subject !== meta.owner.subject && subject !== this.#refused)
+      this.#store((delta) => signIn(delta, subject, serial));
   }
 
   /** A server has refused the token. */
   turnedAway(subject: string): void {
+    this.#refused = isOfJwt(subject) ? undefined : subject;
     this.#store((delta) => turnedAway(delta, subject));
   }
 
