@@ -34,7 +34,7 @@ const FILES_MAX = 7;
 
 export interface FileCanary extends SpaceCanary {
   /** In place of the seed's own. */
-  readonly scene?: Scene;
+  readonly scene?: Scene | undefined;
 }
 
 /** @returns how often rare things happened. @throws Violation */
