@@ -44,7 +44,7 @@ export class Followed {
 
   /** While a space is too large, the copy follows its members and invitations on their own. */
   async adjust(): Promise<void> {
-    const { local } = this.#parts;
+    const { local, foundation } = this.#parts;
     const { space } = this.roster.key;
     const [state, ofMembers] = [space, space + MEMBERS].map((each) => local.prefixes.get(each));
     if (this.#states === `${state} ${ofMembers}`) return;
@@ -53,8 +53,10 @@ export class Followed {
     if (state !== "too-large") return;
     // After a removal, the device must ask for the space itself to find it denied.
     if (ofMembers === "denied") return local.follow(space);
-    for (const prefix of membershipOf(space))
-      if (!local.prefixes.has(prefix)) await local.follow(prefix);
+    // In one step, they download together. Otherwise an admin would see members, but no links.
+    const missing = membershipOf(space).filter((prefix) => !local.prefixes.has(prefix));
+    if (missing.length === 0 || (await foundation.follow(missing))) return;
+    if (ofMembers === undefined) await local.follow(space + MEMBERS);
   }
 }
 
