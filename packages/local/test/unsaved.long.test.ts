@@ -86,7 +86,7 @@ it("counts the user's lost versions until they are sent again", async () => {
   await expectSaved(local);
 });
 
-it("counts a text whose edit the device could not store", async () => {
+it("counts a shared text with an edit that the device could not store", async () => {
   const inner = memoryStorage();
   let isFull = false;
   const storage: DeviceStorage = {

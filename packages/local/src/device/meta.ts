@@ -278,6 +278,12 @@ export function listActivePrefixes(meta: Meta): string[] {
   return listWantedPrefixes(meta).filter((prefix) => !refused.has(prefix));
 }
 
+/** The prefixes of all tabs, except those whose data a denial has removed. */
+export function listUnrevokedPrefixes(meta: Meta): string[] {
+  const revoked = new Set(meta.refused.filter((each) => each.isRevoked).map((each) => each.prefix));
+  return listWantedPrefixes(meta).filter((prefix) => !revoked.has(prefix));
+}
+
 /** The texts of both, each once. */
 export function union(some: Iterable<string>, others: Iterable<string>): string[] {
   return [...new Set([...some, ...others])];

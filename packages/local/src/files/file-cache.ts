@@ -122,7 +122,8 @@ export class FileCache {
     const jobs = this.#queue.pending().filter(({ type }) => type === "upload");
     const uploads = new Set(jobs.map(({ file }) => this.#nameOf(file)));
     const cached = stored.filter((each) => !uploads.has(each.name) && !isNew(each));
-    let [bytes, freedBytes] = [0, 0];
+    let bytes = 0;
+    let freedBytes = 0;
     for (const file of cached.sort((a, b) => b.usedAtMs - a.usedAtMs)) {
       const fits = (): boolean =>
         this.kept?.spares(file.name) || (bytes += roomOf(file)) <= bytesMax;

@@ -57,7 +57,8 @@ function countChanges(delta: StateChanges): { pending: number; refused: number }
   const count = (changes: readonly Change[]): number =>
     changes.reduce((sum, { merged }) => sum + 1 + (merged?.others.length ?? 0), 0);
   const keys = delta.recoveringKeys();
-  let [pending, refused] = [base.pendingCount, base.rejectedCount];
+  let pending = base.pendingCount;
+  let refused = base.rejectedCount;
   for (const key of keys) {
     const [row, stored] = [delta.row(key), base.row(key)];
     // The rescue of another user's record is not this user's work.

@@ -4,18 +4,17 @@
  *
  * @see SPEC.md A-7
  */
-import { packValue, unpackValue, type Value, ValueTag } from "@vclock/protocol";
-import { spaceKeyOf } from "@vclock/protocol/internal";
+import { spaceKeyOf, unpacked } from "@vclock/protocol/internal";
 import { InvalidOptionError } from "@vclock/sdk";
-import { type Foundation, isSameValue } from "../foundation/index.js";
+import { encodeValue, type Foundation, isSameValue } from "../foundation/index.js";
 
 const LABEL = "label";
 const LABEL_LENGTH_MAX = 200;
 
 export class SpaceList {
   readonly #foundation: Foundation;
-  readonly #joined: Value = { tag: ValueTag.msgpack, bytes: packValue(true) };
-  readonly #left: Value = { tag: ValueTag.msgpack, bytes: packValue(false) };
+  readonly #joined = encodeValue(true);
+  readonly #left = encodeValue(false);
 
   constructor(
     foundation: Foundation,
@@ -41,7 +40,8 @@ export class SpaceList {
   labelOf(space: string): string | undefined {
     const versions = [...this.#foundation.peek(labelKey(this.prefix, space))];
     versions.sort((a, b) => (a.writtenAtMs ?? 0) - (b.writtenAtMs ?? 0));
-    return versions.flatMap(({ value }) => textIn(value) ?? []).at(-1);
+    const values = versions.map(({ value }) => unpacked(value));
+    return values.reverse().find((value) => typeof value === "string");
   }
 }
 
@@ -51,14 +51,5 @@ export function labelKey(list: string, space: string): string {
 
 export function checkLabel(label: unknown): string {
   if (typeof label === "string" && label.length <= LABEL_LENGTH_MAX) return label;
-  throw new InvalidOptionError(`A label must be a text of up to ${LABEL_LENGTH_MAX} characters`);
-}
-
-function textIn({ tag, bytes }: Value): string | undefined {
-  try {
-    const text: unknown = tag === ValueTag.msgpack ? unpackValue(bytes) : undefined;
-    return typeof text === "string" ? text : undefined;
-  } catch {
-    return undefined;
-  }
+  throw new InvalidOptionError(`A label must be a string of up to ${LABEL_LENGTH_MAX} characters`);
 }

@@ -145,8 +145,13 @@ export class Pull {
     // cover Bob's edit of a key that shows the value before it, and Ann's next edit would erase it.
     const isBehind = !download.since.dominates(this.since);
     this.#isLevel = isBehind;
-    if (isBehind) listing.since = listing.begun = download.since;
-    else [this.#followed, this.#listing] = [this.prefixes, undefined];
+    if (isBehind) {
+      listing.since = download.since;
+      listing.begun = download.since;
+    } else {
+      this.#followed = this.prefixes;
+      this.#listing = undefined;
+    }
   }
 
   /** The largest prefix, if the pull holds more than so many bytes. It checks now and then. */

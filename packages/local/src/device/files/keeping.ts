@@ -1,5 +1,5 @@
 /** Which files a device may have the content of. */
-import { type FileJob, type Meta, listWantedPrefixes } from "../meta.js";
+import { type FileJob, type Meta, listUnrevokedPrefixes } from "../meta.js";
 import type { State } from "../state.js";
 import { jobOf } from "./jobs.js";
 
@@ -44,8 +44,6 @@ function hasHome({ meta, rules }: State, key: string): boolean {
   const end = key.lastIndexOf("+files/");
   if (end < 0) return true;
   const home = rules.classifyKey(key).scope ?? `${key.slice(0, end)}/`;
-  const isRevoked = (prefix: string): boolean =>
-    meta.refused.some((each) => each.prefix === prefix && each.isRevoked);
   const overlaps = (prefix: string): boolean => home.startsWith(prefix) || prefix.startsWith(home);
-  return listWantedPrefixes(meta).some((prefix) => overlaps(prefix) && !isRevoked(prefix));
+  return listUnrevokedPrefixes(meta).some(overlaps);
 }

@@ -1,7 +1,7 @@
 /** The prefixes whose files the device keeps for use offline. @see SPEC.md D-16 */
 import { isWithin } from "@vclock/protocol/internal";
 import { InvalidKeyError, InvalidOptionError } from "@vclock/sdk";
-import { listWantedPrefixes, type Meta } from "../meta.js";
+import { listUnrevokedPrefixes, type Meta } from "../meta.js";
 import type { StateChanges } from "../state.js";
 
 const KEPT_MAX = 256;
@@ -35,7 +35,5 @@ export function unkeep(delta: StateChanges, prefix?: string): void {
 }
 
 function hasData(meta: Meta, prefix: string): boolean {
-  const isRevoked = (wanted: string): boolean =>
-    meta.refused.some((each) => each.prefix === wanted && each.isRevoked);
-  return listWantedPrefixes(meta).some((each) => isWithin([each], prefix) && !isRevoked(each));
+  return isWithin(listUnrevokedPrefixes(meta), prefix);
 }

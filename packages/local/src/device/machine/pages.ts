@@ -43,7 +43,9 @@ export class Pages {
 
   /** Pages that are on their way come first. If one has arrived, `done` is called at once. */
   next(pull: Pull, { connection, greets = false, timeoutMs, done }: NextOptions): void {
-    const [connector, sizer, { now }] = [this.#connector, this.#sizer, this.#core];
+    const connector = this.#connector;
+    const sizer = this.#sizer;
+    const { now } = this.#core;
     const page = pull.page(sizer.bytes, greets);
     if (page.wantsDigest && this.#digests !== undefined && !pull.overlay.hasHoles) {
       this.#stream?.end();
