@@ -9,6 +9,7 @@ import {
 } from "@nats-io/jetstream";
 import { Objm } from "@nats-io/obj";
 import { nanos } from "@nats-io/transport-node";
+import { hasSamePatterns } from "@vclock/protocol/internal";
 import { type Attempts, attemptsWithin, isNoStream } from "./attempts.js";
 import { type Feature, FEATURES, takes, withFeature } from "./features.js";
 import { hasVersion, type Nats, natsAt, type NatsOptions, openNats } from "./connection.js";
@@ -23,7 +24,10 @@ import {
   BUCKET,
   checkName,
   checkParts,
+  checkPatterns,
+  checkSamePatterns,
   describe,
+  describePatterns,
   type Description,
   keepingAll,
   logSubjects,
@@ -42,6 +46,12 @@ export interface InitOptions extends NatsOptions {
    * cannot be changed. Default 64.
    */
   readonly parts?: number | undefined;
+  /**
+   * Keys that start with the same match of a pattern are in one part, even if they have braces
+   * after it. A pattern is some text, `*`, and `/` or `:`, such as `user:*:`. All sites have the
+   * same ones, and they cannot be changed. Default: those of the first of `copies`, or none.
+   */
+  readonly patterns?: readonly string[] | undefined;
   /** On how many servers each entry is stored: 1, 3 or 5. Default 1, or what the site's log has. */
   readonly replicas?: number | undefined;
   /** The other sites whose updates this one copies. */
@@ -108,12 +118,13 @@ const CONNECT_MS = 3_000;
 export async function initSite(options: InitOptions): Promise<InitReport> {
   const name = checkName(options.site);
   if (options.parts !== undefined) checkParts(options.parts);
+  const patterns = options.patterns && checkPatterns(options.patterns);
   for (const { site } of options.copies ?? []) checkName(site);
   const connecting = attemptsWithin({ waitMs: CONNECT_MS });
   const nats = await connecting(() => openNats(options, `vclock init ${name}`));
   try {
     const attempt = attemptsWithin();
-    const plan = new Plan(nats, options, attempt);
+    const plan = new Plan(nats, { ...options, patterns }, attempt);
     const own = await plan.log(name);
     for (const other of options.copies ?? []) await plan.copy(name, other, own);
     for (const other of options.drop ?? []) await plan.drop(name, other, own);
@@ -160,6 +171,7 @@ class Plan {
         hint: "the number of parts cannot be changed; leave it out",
       });
     }
+    const own = { site, parts, ...(await this.#patterns(name, found)) };
     const isPossible = hasVersion(this.#nats.connection.info, 10);
     let features: Partial<StreamConfig> = {};
     for (const feature of FEATURES) {
@@ -169,15 +181,39 @@ class Plan {
           hint: "upgrade NATS first",
         });
     }
-    await this.#ensureLog(`log of site ${name}, ${parts} parts`, found?.info, {
+    const what = `log of site ${name}, ${parts} parts`;
+    await this.#ensureLog(own.patterns ? `${what}, ${describePatterns(own)}` : what, found?.info, {
       name: stream,
-      description: describe({ site, parts }),
+      description: describe(own),
       subjects: [logSubjects(name)],
       duplicate_window: nanos(DUPLICATES_MS),
       ...features,
     });
     for (const feature of found === undefined ? [] : FEATURES) await this.#switch(stream, feature);
-    return { site, parts };
+    return own;
+  }
+
+  /** They are checked before the log is created, because they cannot be changed afterwards. */
+  async #patterns(
+    name: string,
+    found: Description | undefined,
+  ): Promise<Pick<Description, "patterns">> {
+    const { copies = [] } = this.#options;
+    let { patterns } = this.#options;
+    if (found !== undefined && patterns !== undefined && !hasSamePatterns(found, { patterns })) {
+      throw new SiteMismatchError(`site ${name} has ${describePatterns(found)}`, {
+        hint: "the patterns of a site cannot be changed; leave them out",
+      });
+    }
+    if (found !== undefined) patterns = found.patterns ?? [];
+    for (const other of copies) {
+      // A missing site is reported when it is copied.
+      const { origin } = await this.#reach(other);
+      if (origin === undefined) continue;
+      patterns ??= origin.patterns ?? [];
+      checkSamePatterns({ name: other.site, ...origin }, { name, patterns });
+    }
+    return patterns?.length ? { patterns } : {};
   }
 
   async #switch(name: string, feature: Feature): Promise<void> {
@@ -195,7 +231,8 @@ class Plan {
     onStep?.(step);
   }
 
-  async copy(name: string, { site, ...other }: OtherSite, own: Description): Promise<void> {
+  /** Looks for the log of another site. */
+  async #reach({ site, ...other }: OtherSite) {
     const domain = other.domain === (await this.#domain()) ? undefined : other.domain;
     const api = domain && `$JS.${domain}.API`;
     const { manager } = await natsAt(this.#nats, api);
@@ -207,6 +244,12 @@ class Plan {
         hint,
       });
     });
+    return { api, manager, origin };
+  }
+
+  async copy(name: string, other: OtherSite, own: Description): Promise<void> {
+    const { site } = other;
+    const { api, manager, origin } = await this.#reach(other);
     if (origin === undefined) {
       throw new SiteMissingError(`site ${site} has no log yet`, {
         hint: `create site ${site} first`,
@@ -233,7 +276,7 @@ class Plan {
       await this.#attempt(() => enrol(this.#nats, name, { mirror }, true));
     await this.#ensureLog(`copy of the log of site ${site}`, found?.info, {
       name: stream,
-      description: describe({ site: origin.site, parts: origin.parts }),
+      description: describe({ site: origin.site, parts: origin.parts, patterns: origin.patterns }),
       mirror,
     });
   }

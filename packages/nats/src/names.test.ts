@@ -4,6 +4,7 @@ import {
   batchSubject,
   checkName,
   checkParts,
+  checkPatterns,
   describe,
   entrySubject,
   filtersOf,
@@ -83,4 +84,36 @@ it("rejects names that subjects cannot have, and other numbers of parts", () => 
     expect(() => checkName(name)).toThrow(`"${name}" is no name of a site`);
   expect(checkParts(1_024)).toBe(1_024);
   for (const parts of [0, 3, 2_048, 0.5]) expect(() => checkParts(parts)).toThrow("cannot have");
+});
+
+group("patterns", () => {
+  it.each([
+    "",
+    "users/",
+    "users/*",
+    "*/",
+    "users/*/todos/",
+    "a/*/*/",
+    "users/{sub}/",
+    "a{*/",
+    "my users/*/",
+    "\u{10FFFF}*/",
+    `${"a".repeat(61)}*/`,
+  ])("%j is none", (pattern) => {
+    expect(() => checkPatterns([pattern])).toThrow("is not a pattern");
+  });
+
+  it("are few, and never match the same key", () => {
+    expect(() => checkPatterns(["a/*/", "a/b/*/"])).toThrow("can match the same key");
+    expect(() => checkPatterns(["a/*/", "a/*:"])).toThrow("can match the same key");
+    const nine = Array.from({ length: 9 }, (_, at) => `${at}/*/`);
+    expect(() => checkPatterns(nine)).toThrow("cannot have 9 patterns");
+  });
+
+  it("raise the version of a description, so that earlier releases refuse it", () => {
+    const plain = { site: nodeId("eu~k3q9x7"), parts: 8 };
+    const text = describe({ ...plain, patterns: ["users/*/"] });
+    expect([describe(plain), text].map((each) => JSON.parse(each).vclock)).toEqual([1, 2]);
+    expect(parseDescription(text)).toMatchObject({ ...plain, patterns: ["users/*/"] });
+  });
 });

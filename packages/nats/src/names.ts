@@ -6,11 +6,16 @@
  */
 import type { StreamConfig } from "@nats-io/jetstream";
 import { isNodeId, type NodeId } from "@vclock/clock";
+import { hasSamePatterns } from "@vclock/protocol/internal";
 import { PARTS_MAX } from "@vclock/replica/site";
-import { SiteOptionError } from "./errors.js";
+import { SiteMismatchError, SiteOptionError } from "./errors.js";
 
 /** The object store with the copies of workers' stores. */
 export const BUCKET = "vc-parts";
+
+const PATTERNS_MAX = 8;
+/** It starts with ASCII, so it never matches the key of a receipt. */
+const PATTERN = /^[!-)+-z|~]{1,60}\*[/:]$/;
 
 /** A contiguous range of parts, including `last`. */
 export interface Range {
@@ -23,6 +28,8 @@ export interface Description {
   /** The site's name and random bits: a new log is a new site. */
   readonly site: NodeId;
   readonly parts: number;
+  /** The keys that start with the same match of a pattern are in one part. Absent if none. */
+  readonly patterns?: readonly string[] | undefined;
   /**
    * For how long workers of the first release let NATS keep entries, in milliseconds. If it is
    * negative, they set no limit.
@@ -70,24 +77,88 @@ export function checkParts(parts: number): number {
   });
 }
 
+/**
+ * @returns the patterns in order, so that two sites can compare them
+ * @throws {SiteOptionError}
+ */
+export function checkPatterns(given: readonly string[]): readonly string[] {
+  const patterns = [...new Set(given)].toSorted();
+  if (patterns.length > PATTERNS_MAX) {
+    throw new SiteOptionError(`a site cannot have ${patterns.length} patterns`, {
+      hint: `use at most ${PATTERNS_MAX}`,
+    });
+  }
+  for (const pattern of patterns) {
+    if (!PATTERN.test(pattern)) {
+      throw new SiteOptionError(`${JSON.stringify(pattern)} is not a pattern`, {
+        hint: "write the start of the keys, then * and / or :, as in 'users/*/'. The start has 1 to 60 ASCII characters, without spaces, braces or *",
+      });
+    }
+    const stem = pattern.slice(0, -2);
+    const other = patterns.find((each) => each !== pattern && each.startsWith(stem));
+    if (other !== undefined) {
+      throw new SiteOptionError(`the patterns ${pattern} and ${other} can match the same key`, {
+        hint: "leave one of them out",
+      });
+    }
+  }
+  return patterns;
+}
+
+type NamedPatterns = Pick<Description, "patterns"> & { readonly name: string };
+
+/**
+ * An entry goes to the workers of its part, so all sites must agree on it.
+ * @throws {SiteMismatchError}
+ */
+export function checkSamePatterns(other: NamedPatterns, own: NamedPatterns): void {
+  if (hasSamePatterns(other, own)) return;
+  throw new SiteMismatchError(
+    `site ${other.name} has ${describePatterns(other)}, but ${own.name} has ${describePatterns(own)}`,
+    { hint: "sites that copy each other must be created with the same patterns" },
+  );
+}
+
+/** `the pattern a*:`, `the patterns a*: b*:` or `no patterns` */
+export function describePatterns({ patterns = [] }: Pick<Description, "patterns">): string {
+  if (patterns.length === 0) return "no patterns";
+  return `the ${patterns.length === 1 ? "pattern" : "patterns"} ${patterns.join(" ")}`;
+}
+
 /** The log of a site, or the copy of it that another site has. */
 export function streamOf(name: string, copiedBy?: string): string {
   return copiedBy === undefined ? `VC_${name}` : `VC_${copiedBy}_${name}`;
 }
 
+/**
+ * 2 if a description has a field that earlier releases must not ignore. They refuse such a log, and
+ * its backups.
+ */
+export function versionOf({ patterns }: Description): 1 | 2 {
+  return patterns === undefined ? 1 : 2;
+}
+
 export function describe(description: Description): string {
-  const { site, parts, copiers } = description;
-  return JSON.stringify({ vclock: 1, site, parts, keptMs: KEPT_MS, copiers });
+  const { site, parts, patterns, copiers } = description;
+  const vclock = versionOf(description);
+  return JSON.stringify({ vclock, site, parts, patterns, keptMs: KEPT_MS, copiers });
 }
 
 /** @returns `undefined` if no site made the stream */
 export function parseDescription(text: string | undefined): Description | undefined {
   try {
-    const fields = JSON.parse(text ?? "") as Record<string, unknown> & Pick<Description, "copiers">;
-    const { vclock, site, parts, keptMs, copiers } = fields;
-    return vclock === 1 && isNodeId(site) && typeof parts === "number"
-      ? { site, parts, keptMs: typeof keptMs === "number" ? keptMs : undefined, copiers }
-      : undefined;
+    const fields = JSON.parse(text ?? "") as Record<string, unknown> &
+      Pick<Description, "copiers" | "patterns">;
+    const { vclock, site, parts, patterns, keptMs, copiers } = fields;
+    if ((vclock !== 1 && vclock !== 2) || !isNodeId(site) || typeof parts !== "number")
+      return undefined;
+    return {
+      site,
+      parts,
+      keptMs: typeof keptMs === "number" ? keptMs : undefined,
+      copiers,
+      ...(patterns && { patterns: checkPatterns(patterns) }),
+    };
   } catch {
     return undefined;
   }

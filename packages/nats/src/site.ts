@@ -8,7 +8,14 @@ import { type Nats, natsAt, type NatsOptions, openNats } from "./connection.js";
 import { copiedBy, sitesIn } from "./copies.js";
 import { NatsRefusedError, type NatsUnavailableError, SiteMissingError } from "./errors.js";
 import { healthOf, type SiteHealth } from "./health.js";
-import { checkName, parseDescription, rollCallSubject, streamOf } from "./names.js";
+import {
+  checkName,
+  checkSamePatterns,
+  type Description,
+  parseDescription,
+  rollCallSubject,
+  streamOf,
+} from "./names.js";
 import { Requests } from "./requests.js";
 import { guardLogs, type Retention } from "./retention.js";
 import type { Log, LogOptions } from "./log-options.js";
@@ -56,6 +63,8 @@ export class Site {
    */
   readonly id: NodeId;
   readonly parts: number;
+  /** The keys that start with the same match of a pattern are in one part. Absent if none. */
+  readonly patterns: readonly string[] | undefined;
   /** The site's own log, then the copies of others'. */
   readonly logs: readonly Log[];
   /** Requests to the other workers, and from them. */
@@ -68,11 +77,17 @@ export class Site {
   readonly #open = new Set<SiteLog>();
   #isConnected = true;
 
-  private constructor(nats: Nats, name: string, logs: readonly Log[], parts: number) {
+  private constructor(
+    nats: Nats,
+    name: string,
+    logs: readonly Log[],
+    { parts, patterns }: Description,
+  ) {
     this.#nats = nats;
     this.name = name;
     this.id = (logs[0] as Log).site;
     this.parts = parts;
+    this.patterns = patterns;
     this.logs = logs;
     this.requests = new Requests(nats, name, parts);
     this.snapshots = new Snapshots(nats, this.id);
@@ -99,9 +114,11 @@ export class Site {
     for (const copied of await copiedBy(name, nats.manager, attempt)) {
       const stream = streamOf(copied, name);
       const other = await read(stream);
-      if (other) logs.push({ site: other.site, name: copied, stream });
+      if (other === undefined) continue;
+      checkSamePatterns({ name: copied, ...other }, { name, ...own });
+      logs.push({ site: other.site, name: copied, stream });
     }
-    return new Site(nats, name, logs, own.parts);
+    return new Site(nats, name, logs, own);
   }
 
   /**

@@ -172,7 +172,7 @@ describe.skipIf(natsVersion === undefined)(`a backup${skipped}`, { timeout: 300_
     const [dir, fresh] = [await backUp(await startSite()), await start()];
     await appendFile(join(dir, "VC_eu"), "x");
     await expect(restoreSite(fresh, dir)).rejects.toThrow("VC_eu is damaged");
-    await writeFile(join(dir, "site.json"), '{"format": 2}');
+    await writeFile(join(dir, "site.json"), '{"format": 3}');
     await expect(restoreSite(fresh, dir)).rejects.toThrow("unknown format");
     await rm(join(dir, "site.json"));
     await expect(restoreSite(fresh, dir)).rejects.toThrow("has no backup");

@@ -55,6 +55,27 @@ describe.skipIf(natsVersion === undefined)(`initSite${skipped}`, () => {
     await expect(initSite({ ...to, site: "orders" })).rejects.toThrow("is not a log of vclock");
   });
 
+  it("fixes the patterns of a site, and passes them on to a site that copies it", async () => {
+    const patterns = ["team:*:", "users/*/"];
+    const { steps } = await initSite({ ...to, site: "north", patterns: patterns.toReversed() });
+    expect(steps[0]?.what).toBe("log of site north, 64 parts, the patterns team:*: users/*/");
+    const copies = [{ site: "north" }];
+    await expect(initSite({ ...to, site: "south", copies, patterns: [] })).rejects.toThrow(
+      "site north has the patterns team:*: users/*/, but south has no patterns",
+    );
+    expect(await initSite({ ...to, site: "south", copies })).toMatchObject({ patterns });
+    await expect(initSite({ ...to, site: "north", patterns: ["a/*/"] })).rejects.toMatchObject({
+      hint: expect.stringContaining("cannot be changed"),
+    });
+    await initSite({ ...to, site: "plain" });
+    await expect(initSite({ ...to, site: "plain", copies })).rejects.toThrow("no patterns");
+    for (const name of ["north", "south"]) {
+      const site = await connectSite({ ...to, site: name });
+      await site.close();
+      expect(site.patterns).toEqual(patterns);
+    }
+  });
+
   it("says why it cannot connect", async () => {
     const { servers } = to;
     await expect(initSite({ servers, site: "eu" })).rejects.toThrow("Authorization Violation");

@@ -32,7 +32,14 @@ export * from "./connection/jwt.js";
 export { hasPrefix, isWithin, sharedLength, unsplit } from "./base/key-prefix.js";
 export { isEqual } from "./base/is-equal.js";
 export { placeholderIn } from "./base/placeholder.js";
-export { hasPart, tagOf } from "./base/part-of.js";
+export {
+  hasPart,
+  hasSamePatterns,
+  type Partitioning,
+  partOfKey,
+  partOfPrefix,
+  tagOf,
+} from "./base/part-of.js";
 export {
   DEVICE_PREFIXES_MAX,
   FEW_PREFIXES_MAX,

@@ -17,6 +17,7 @@ export interface WorkerSite extends Range {
   readonly name: string;
   /** How many parts the site has. The range is that of this worker. */
   readonly parts: number;
+  readonly patterns?: readonly string[] | undefined;
   /** How many keys clients have changed through this worker since it started. */
   readonly updates: number;
   /** The site's own log first. */

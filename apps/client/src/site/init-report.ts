@@ -30,12 +30,21 @@ function hasNewCopy([own, ...others]: readonly InitStep[]): boolean {
 
 /** The result for a dry run is the plan. */
 export function initReport(name: string, report: InitReport, view: View): Report {
-  const { site: id, parts, steps, warnings, unchecked } = report;
+  const { site: id, parts, patterns, steps, warnings, unchecked } = report;
   const { err, call } = view;
   const next = commandLine(call, "serve");
   const isReady = steps.every(({ state }) => TO_DO[state] === undefined);
   return {
-    document: { site: name, id: isReady ? id : null, parts, steps, warnings, unchecked, next },
+    document: {
+      site: name,
+      id: isReady ? id : null,
+      parts,
+      patterns,
+      steps,
+      warnings,
+      unchecked,
+      next,
+    },
     text: isReady ? `site ${name} is ready` : planText(report, view),
     notes: [
       ...warnings.map(

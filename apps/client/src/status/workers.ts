@@ -27,8 +27,9 @@ export function entryOf(counter: number): number {
 }
 
 /** What a worker serves: `eu, parts 0-31 of 64` */
-export function partsText({ name, parts, first, last }: WorkerSite): string {
-  return `${escapeInLine(name)}, parts ${first}-${last} of ${parts}`;
+export function partsText({ name, parts, first, last, patterns }: WorkerSite): string {
+  const share = `${escapeInLine(name)}, parts ${first}-${last} of ${parts}`;
+  return patterns === undefined ? share : `${share}, by ${escapeInLine(patterns.join(" "))}`;
 }
 
 /** What a worker says if NATS has no room for its updates. */

@@ -3,9 +3,9 @@
  * new id or a new store.
  */
 import type { NodeId, VersionVector } from "@vclock/clock";
-import type { KeyParts } from "@vclock/protocol";
 import { type End, InvalidConfigError, Replica } from "@vclock/replica";
 import type { WallTime } from "@vclock/replica/internal";
+import type { PartRange } from "@vclock/replica/site";
 import { replicaTuning } from "../config/limits.js";
 import type { Settings } from "../config/options.js";
 import type { SiteSettings } from "../config/site-options.js";
@@ -37,7 +37,7 @@ export interface Incarnation {
   readonly freshNode: NodeId;
   readonly run: string;
   /** The parts of the keys that a worker keeps. */
-  readonly parts?: KeyParts;
+  readonly parts?: PartRange;
   readonly store: OpenedStore;
   readonly loop: Pick<Loop, "status" | "writingMs" | "usage">;
   readonly front: Front;

@@ -6,7 +6,6 @@ import {
   type DetailCode,
   type Hello,
   type HelloExpectation,
-  type KeyParts,
   type Refusal,
   type ServerHello,
 } from "@vclock/protocol";
@@ -20,6 +19,7 @@ import {
 } from "@vclock/protocol/internal";
 import { nameOfNode } from "@vclock/replica";
 import { formatCapability, lowestLimit } from "@vclock/replica/internal";
+import type { PartRange } from "@vclock/replica/site";
 
 /** The identity that this server presents to clients and peers. */
 export interface Self {
@@ -30,7 +30,7 @@ export interface Self {
   readonly node: NodeId;
   readonly run: string;
   /** The parts of the keys that a worker keeps. */
-  readonly parts?: KeyParts | undefined;
+  readonly parts?: PartRange | undefined;
   readonly holdFormat?: number | undefined;
 }
 

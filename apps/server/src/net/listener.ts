@@ -174,7 +174,8 @@ export class Listener {
       keysPerRequest: KEYS_PER_REQUEST,
     };
     const ofUser = lists && user !== UNRESTRICTED && { user: user.name, ...terms };
-    connection.send(encodeHello({ ...helloOf(own, lists), parts, ...ofUser }));
+    const patterns = lists ? parts?.patterns : undefined;
+    connection.send(encodeHello({ ...helloOf(own, lists), parts, patterns, ...ofUser }));
     onClient(connection, { agent, caller, user, capabilities });
   }
 

@@ -28,7 +28,8 @@ export async function beginWorker(
   const site = await connect(options, name, edge.output);
   let data: WorkerData | undefined;
   try {
-    const config = configOf(settings, site, rangeOf(options.parts, site.parts));
+    const { parts, patterns } = site;
+    const config = configOf(settings, site, { ...rangeOf(options.parts, parts), patterns });
     data = await openData({
       site,
       config,

@@ -3,8 +3,8 @@
  * some of these.
  */
 import type { ClientRequest } from "@vclock/protocol";
-import { hasPart, prefixesOf } from "@vclock/protocol/internal";
-import { type PartRange, partOf } from "@vclock/replica/site";
+import { hasPart, partOfKey, partOfPrefix, prefixesOf } from "@vclock/protocol/internal";
+import type { PartRange } from "@vclock/replica/site";
 
 /**
  * `here`: this worker can answer. A number: a worker that has this part can. `several`: it takes
@@ -38,14 +38,13 @@ export function placeOf(request: ClientRequest, range: PartRange): Place {
 }
 
 function placeOfKeys(keys: readonly string[], range: PartRange): Place {
-  const parts = keys.map((key) => partOf(key, range.count));
+  const parts = keys.map((key) => partOfKey(key, range));
   if (parts.every((part) => hasPart(range, part))) return "here";
   const [first = 0] = parts;
   return parts.every((part) => part === first) ? first : "several";
 }
 
-/** All keys with the same complete `{tag}` are in one part. */
 function placeOfPrefix(prefix: string, range: PartRange): Place {
   if (range.last - range.first + 1 === range.count) return "here";
-  return /^[^{]*\{[^}]+\}/.test(prefix) ? placeOfKeys([prefix], range) : "several";
+  return partOfPrefix(prefix, range) === undefined ? "several" : placeOfKeys([prefix], range);
 }

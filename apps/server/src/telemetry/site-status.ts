@@ -11,6 +11,8 @@ export interface SiteDocument {
   readonly parts: number;
   readonly first: number;
   readonly last: number;
+  /** The keys that start with the same match of a pattern are in one part. Absent if none. */
+  readonly patterns?: readonly string[] | undefined;
   /** How many keys clients have changed through this worker since it started. */
   readonly updates: number;
   /** The site's own log, then the copies of others'. */
@@ -60,7 +62,7 @@ export function siteDocument(
   }: { name: string; id: NodeId; logs: readonly Pick<LogDocument, "name" | "site">[] },
   status: SiteStatus,
 ): Omit<SiteDocument, "updates" | "retention" | "nats"> {
-  const { count: parts, first, last } = status.parts;
+  const { count: parts, first, last, patterns } = status.parts;
   const nameOf = (site: NodeId): string => logs.find((log) => log.site === site)?.name ?? site;
   const isRead = (site: NodeId): boolean => logs.some((log) => log.site === site);
   const described = status.logs.map(({ waitsFor, ...log }) => ({
@@ -68,7 +70,7 @@ export function siteDocument(
     ...log,
     lacks: [...(waitsFor ?? [])].flatMap(([site]) => (isRead(site) ? [] : site)),
   }));
-  return { name, id, parts, first, last, logs: described };
+  return { name, id, parts, first, last, ...(patterns && { patterns }), logs: described };
 }
 
 /** About how many keys all workers of a site have together. Keys are spread evenly. */

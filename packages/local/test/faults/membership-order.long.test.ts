@@ -14,8 +14,8 @@ import { type Change, StateChanges, State } from "../../src/device/state.js";
 import { RULES } from "../../src/rules/index.js";
 
 const SPACE = "spaces/{app:ann/a}/";
-const OPTIONS = { parts: 1, bytesMax: 1e6, changesMax: 100, nowMs: 0, random: 0 };
-const LIMITS = { parts: 1, valueBytesMax: VALUE_BYTES_MAX };
+const OPTIONS = { parts: { count: 1 }, bytesMax: 1e6, changesMax: 100, nowMs: 0, random: 0 };
+const LIMITS = { parts: { count: 1 }, valueBytesMax: VALUE_BYTES_MAX };
 const HAND_OVER = {
   "members/app:bob": "admin",
   [STEPPED_DOWN]: "app:bob",
@@ -45,7 +45,7 @@ function accept(delta: StateChanges, chosen?: readonly Change[]): string[] {
   const changes = inFlight(delta);
   const dot = { node: "s1" as NodeId, counter: delta.meta.push };
   const receipt = { number: delta.meta.push, print: 0, dots: changes.map(() => dot), dot };
-  acknowledged(delta, delta.meta, receipt, { parts: 1, user: undefined, nowMs: 0 });
+  acknowledged(delta, delta.meta, receipt, { parts: { count: 1 }, user: undefined, nowMs: 0 });
   return pathsOf(changes);
 }
 

@@ -5,7 +5,7 @@
  */
 import { CausalContext, VersionVector } from "@vclock/clock";
 import { decodeLogEntry, encodeLogEntry } from "@vclock/protocol";
-import { hasPart } from "@vclock/protocol/internal";
+import { hasPart, partOfKey } from "@vclock/protocol/internal";
 import type { Batch } from "@vclock/replica";
 import {
   type CarriedSummary,
@@ -18,7 +18,7 @@ import {
   sourcesAmong,
   summarise,
 } from "@vclock/replica/internal";
-import { counterAfter, partOf } from "@vclock/replica/site";
+import { counterAfter } from "@vclock/replica/site";
 import { attemptsWithin } from "../attempts.js";
 import type { Nats } from "../connection.js";
 import { NatsUnavailableError, SiteOptionError } from "../errors.js";
@@ -62,11 +62,11 @@ export async function carryMembership(
   const { state } = await attemptsWithin()(() => nats.manager.streams.info(own.stream));
   const last = state.last_seq;
   const changes = planCarry(backup, memberships);
-  const parts = parseDescription(own.config.description)?.parts ?? 1;
+  const { parts = 1, patterns } = parseDescription(own.config.description) ?? {};
   for (const [at, { key, value, isSibling }] of changes.entries()) {
     const context = isSibling ? CausalContext.empty : undefined;
     const data = encodeLogEntry({ deps: backup.clock, changes: [{ key, value, context }] });
-    const subject = entrySubject(own.name, partOf(key, parts), parts, "k");
+    const subject = entrySubject(own.name, partOfKey(key, { count: parts, patterns }), parts, "k");
     // The id is unique only if the entry gets exactly this number.
     const options = { msgID: `restore ${last + 1 + at}`, expect: { lastSequence: last + at } };
     await attemptsWithin()(() => nats.client.publish(subject, data, options));

@@ -9,7 +9,7 @@ import { join } from "node:path";
 import type { NodeId } from "@vclock/clock";
 import { SiteOptionError } from "../errors.js";
 import type { Log } from "../log-options.js";
-import type { Range } from "../names.js";
+import { parseDescription, type Range, versionOf } from "../names.js";
 import type { Archived } from "./archive.js";
 
 export interface SavedFile {
@@ -40,7 +40,6 @@ export interface BackupSummary {
   readonly bytes: number;
 }
 
-const FORMAT = 1;
 const CONTENTS = "site.json";
 const PRIVATE = { mode: 0o600, flush: true } as const;
 
@@ -65,7 +64,9 @@ export class Folder {
   }
 
   async complete(contents: Contents): Promise<void> {
-    const text = JSON.stringify({ format: FORMAT, ...contents }, undefined, 2);
+    const own = parseDescription(contents.logs[0].config.description);
+    const format = own === undefined ? 1 : versionOf(own);
+    const text = JSON.stringify({ format, ...contents }, undefined, 2);
     await writeFile(join(this.path, CONTENTS), text, PRIVATE);
     // Windows cannot sync a folder.
     if (process.platform === "win32") return;
@@ -97,7 +98,7 @@ export class Folder {
       const hint = "name a folder that vc site backup has completed";
       throw new SiteOptionError(`${this.path} has no backup of a site: ${reason}`, { cause, hint });
     }
-    if (contents?.format === FORMAT) return contents;
+    if (contents?.format === 1 || contents?.format === 2) return contents;
     const hint = "restore it with the release that made it";
     throw new SiteOptionError(`the backup in ${this.path} has an unknown format`, { hint });
   }

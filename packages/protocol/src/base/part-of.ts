@@ -1,14 +1,33 @@
 /**
  * Distributes the keys of a site over parts. All workers, sites and clients must agree, so these
  * functions never change.
+ *
+ * Keys with the same tag are in the same part. With the pattern `users/*\/`:
+ *
+ * | key                         | tag                                       |
+ * | --------------------------- | ----------------------------------------- |
+ * | `users/ann/todos/{17}`      | `users/ann/`                              |
+ * | `spaces/{app:ann/k3}/title` | `app:ann/k3`                              |
+ * | `users/{17}/name`           | `17`, because `*` does not match a brace  |
+ * | `color`                     | none: the whole key decides               |
+ *
+ * @see SPEC.md S-15
  */
+
+/** How a site divides its keys. It is fixed when the site is created. */
+export interface Partitioning {
+  /** How many parts there are: a power of two, 1 to 1,024. */
+  readonly count: number;
+  /** Each is some text, `*` and a separator. No text starts with that of another. Sorted. */
+  readonly patterns?: readonly string[] | undefined;
+}
 
 declare const TextEncoder: new () => { encode(text: string): Uint8Array };
 
 const encoder = new TextEncoder();
 
 /**
- * The part of a key: a number from 0 to `parts - 1`.
+ * The part of a key in a site without patterns: a number from 0 to `parts - 1`.
  *
  * Keys with the same text between the first `{` and the next `}` are in the same part, as in Redis
  * Cluster. With twice as many parts, part `p` becomes the parts `2p` and `2p + 1`.
@@ -18,7 +37,40 @@ const encoder = new TextEncoder();
  * partOf("{user:7}name", 64) === partOf("{user:7}mail", 64) //=> true
  */
 export function partOf(key: string, parts: number): number {
-  return Math.floor((hashOf(tagOf(key) ?? key) * parts) / 2 ** 32);
+  return partOfKey(key, { count: parts });
+}
+
+/** The part of a key: a number from 0 to `count - 1`. */
+export function partOfKey(key: string, parts: Partitioning): number {
+  return partOfPrefix(key, parts) ?? partOfTag(key, parts);
+}
+
+/** The part of all keys with a prefix; `undefined` if it has no tag, so they can be in any part. */
+export function partOfPrefix(prefix: string, parts: Partitioning): number | undefined {
+  const tag = matchOf(prefix, parts) ?? tagOf(prefix);
+  return tag === undefined ? undefined : partOfTag(tag, parts);
+}
+
+export function hasSamePatterns(
+  a: Pick<Partitioning, "patterns">,
+  b: Pick<Partitioning, "patterns">,
+): boolean {
+  return (a.patterns ?? []).join(" ") === (b.patterns ?? []).join(" ");
+}
+
+function partOfTag(tag: string, { count }: Partitioning): number {
+  return Math.floor((hashOf(tag) * count) / 2 ** 32);
+}
+
+/**
+ * The start of a key that a pattern matches. It never has a brace: otherwise `users/{17}/name`
+ * would match, and end up in another part than the head of its record, `users/{17}`.
+ */
+function matchOf(key: string, { patterns = [] }: Partitioning): string | undefined {
+  const pattern = patterns.find((each) => key.startsWith(each.slice(0, -2)));
+  if (pattern === undefined) return undefined;
+  const match = key.slice(0, key.indexOf(pattern.slice(-1), pattern.length - 2) + 1);
+  return match === "" || match.includes("{") ? undefined : match;
 }
 
 /** Whether a range of parts includes this one. */

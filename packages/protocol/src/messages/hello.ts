@@ -26,6 +26,8 @@ export interface ServerHello {
   readonly run: string;
   /** What a worker of a site tells clients with the capability `parts`. */
   readonly parts?: KeyParts | undefined;
+  /** With `parts`: the patterns of the site, if it has any. A key's match counts as its tag. */
+  readonly patterns?: readonly string[] | undefined;
   /** For a client that lists capabilities: the name of its user, if there is an access file. */
   readonly user?: string | undefined;
   /** The rate limit of that user, rounded up, if there is one. */
@@ -36,7 +38,7 @@ export interface ServerHello {
   readonly capabilities?: readonly string[] | undefined;
 }
 
-/** The parts of the keys that a worker has. `partOf` tells which part a key is in. */
+/** The parts of the keys that a worker has. Without patterns, `partOf` tells the part of a key. */
 export interface KeyParts {
   /** How many parts the site has. */
   readonly count: number;

@@ -17,21 +17,29 @@ export const REFUSAL_CODE = 3;
 const version = integer(0);
 
 const words = text(0, PROSE_BYTES_MAX);
-const capabilities: Kind<readonly string[]> = {
+const names: Kind<readonly string[]> = {
   label: `names with spaces between them, as ${words.label}`,
-  encode: (names) => words.encode(names.join(" ")),
+  encode: (all) => words.encode(all.join(" ")),
   decode: (plain) => words.decode(plain).match(/[^ ]+/g) ?? [],
 };
 
 const clientHello: MessageSpec<Omit<ClientHello, "type" | "role" | "capabilities">> = {
   code: 1,
   fields: { version, cluster: name, agent: prose(PROSE_BYTES_MAX) },
-  optional: { capabilities },
+  optional: { capabilities: names },
 };
 
-const ofServers = { capabilities, user: name, requestsPerSecond: count, keysPerRequest: count };
+const ofServers = {
+  capabilities: names,
+  user: name,
+  requestsPerSecond: count,
+  keysPerRequest: count,
+};
 
-type PlainHello = Omit<ServerHello, "type" | "role" | "parts" | keyof typeof ofServers>;
+type PlainHello = Omit<
+  ServerHello,
+  "type" | "role" | "parts" | "patterns" | keyof typeof ofServers
+>;
 
 const serverHello: MessageSpec<PlainHello> = {
   code: 2,
@@ -46,7 +54,7 @@ const workerHello: MessageSpec<PlainHello & { readonly parts: KeyParts }> = {
     ...serverHello.fields,
     parts: record<KeyParts>("parts", { count, first: count, last: count }),
   },
-  optional: ofServers,
+  optional: { ...ofServers, patterns: names },
 };
 
 const refusal: MessageSpec<Omit<Refusal, "type" | "detail" | "user">> = {

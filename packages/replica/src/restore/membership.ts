@@ -8,13 +8,13 @@ import {
   DELETED,
   hasPart,
   isMembership,
+  partOfKey,
   spaceKeyOf,
   STEPPED_DOWN,
 } from "@vclock/protocol/internal";
 import { StoreDamagedError } from "../errors.js";
 import { inspectCut, inspectIdentity } from "../inspect.js";
 import type { PartRange } from "../site/io.js";
-import { partOf } from "../site/part-of.js";
 import { clockOf, FILLING_KEY, readParts } from "../site/parts-record.js";
 import type { Container } from "../state/container.js";
 import { Table, tableRange, textOfKey } from "../state/layout/keyspace.js";
@@ -72,7 +72,7 @@ export function membershipOf(store: Store): StoredMembership | undefined {
     containers,
     clockOf(key) {
       if (stored === undefined) return clock;
-      const part = partOf(key, stored.range.count);
+      const part = partOfKey(key, stored.range);
       return hasPart(stored.range, part)
         ? (clockOf(stored, part)?.merge(clock) ?? clock)
         : undefined;

@@ -193,6 +193,21 @@ describe("a store", () => {
       "the site belongs to the cluster test, not to shop",
     );
   });
+
+  it("is neither opened nor copied under other patterns", async () => {
+    const sites = started();
+    const parts = { ...all, patterns: ["users/*/"] };
+    const config = sites.config("new", { parts });
+    const plain = sites.worker("new").disk;
+    await expect(fillStore(new TestDisk(), [plain], config)).rejects.toThrow("other patterns");
+    const disk = new TestDisk();
+    await fillStore(disk, [], config);
+    expect(storedParts(disk)).toEqual(parts);
+    sites.crash("new");
+    sites.worker("new").disk = disk;
+    expect(() => sites.start("new")).toThrow("other patterns (users/*/) than this one (none)");
+    expect(() => sites.start("new", { parts })).not.toThrow();
+  });
 });
 
 it.each([

@@ -6,7 +6,7 @@
  * @see SPEC.md S-9
  */
 import { VersionVector } from "@vclock/clock";
-import { hasPart } from "@vclock/protocol/internal";
+import { hasPart, partOfKey } from "@vclock/protocol/internal";
 import { compareBytes } from "../bytes/compare-bytes.js";
 import { fromUtf8 } from "../bytes/utf8.js";
 import { InvalidConfigError } from "../errors.js";
@@ -21,8 +21,8 @@ import { State } from "../state/state.js";
 import type { Batch, Range, Store } from "../store.js";
 import { clusterOfOne } from "./config.js";
 import type { PartRange, SiteConfig } from "./io.js";
-import { partOf } from "./part-of.js";
 import {
+  checkPatterns,
   clockOf,
   type CopiedParts,
   encodeParts,
@@ -207,7 +207,7 @@ export class StoreFiller {
     const name = isContainer ? storeKey.subarray(1) : INDEXES.has(table) && (after ?? before);
     if (!name) return false;
     const key = fromUtf8(name);
-    if (!copy.wanted.has(partOf(key, this.#config.parts.count))) return false;
+    if (!copy.wanted.has(partOfKey(key, this.#config.parts))) return false;
     const added = Number(after !== undefined) - Number(before !== undefined);
     if (table === Table.deletes) this.#counts.deletes += added;
     if (!isContainer) return true;
@@ -249,6 +249,7 @@ function sourceOf(
     );
   if (held.range.count !== parts.count)
     throw new InvalidConfigError(`copies: one has ${held.range.count} parts, not ${parts.count}`);
+  checkPatterns(held.range, parts);
   return { store, cut, held, wanted };
 }
 

@@ -44,6 +44,8 @@ export interface SiteConfig {
 export interface PartRange {
   /** The number of parts of the site: a power of two. */
   readonly count: number;
+  /** The patterns of the site, if it has any. A key's match counts as its tag (SPEC.md S-15). */
+  readonly patterns?: readonly string[] | undefined;
   readonly first: number;
   readonly last: number;
 }

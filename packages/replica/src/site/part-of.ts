@@ -5,7 +5,7 @@ import * as protocol from "@vclock/protocol";
 export const PARTS_MAX = 1_024;
 
 /**
- * The part of a key: a number from 0 to `parts - 1`.
+ * The part of a key in a site without patterns: a number from 0 to `parts - 1`.
  *
  * @param parts a power of two, 1 to `PARTS_MAX`
  */

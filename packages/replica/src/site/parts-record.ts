@@ -1,7 +1,8 @@
 /** The record that says what a worker's store holds. */
 import type { VersionVector } from "@vclock/clock";
 import { pack } from "@vclock/protocol";
-import { hasPart } from "@vclock/protocol/internal";
+import { hasPart, hasSamePatterns } from "@vclock/protocol/internal";
+import { InvalidConfigError } from "../errors.js";
 import { BATCHES_KEY } from "../state/layout/format.js";
 import { BOOTSTRAP_MARK, Table, textKey } from "../state/layout/keyspace.js";
 import { clockFromPlain, count, flat, FORMAT, list, read } from "../state/layout/records.js";
@@ -35,7 +36,19 @@ export interface StoredParts {
 
 export function encodeParts({ range, ahead }: StoredParts): Uint8Array {
   const copied = ahead.map(({ first, last, clock }) => [first, last, flat(clock)]);
-  return pack([FORMAT, range.count, range.first, range.last, copied]);
+  const { first, last, patterns = [] } = range;
+  if (patterns.length === 0) return pack([FORMAT, range.count, first, last, copied]);
+  // Earlier releases would look for the keys in other parts. They refuse a store with 0 parts.
+  return pack([FORMAT, 0, first, last, copied, range.count, [...patterns]]);
+}
+
+/** @throws InvalidConfigError if a store has divided its keys by other patterns than the site */
+export function checkPatterns(stored: PartRange, site: PartRange): void {
+  if (hasSamePatterns(stored, site)) return;
+  const describe = ({ patterns }: PartRange): string => patterns?.join(" ") || "none";
+  throw new InvalidConfigError(
+    `parts: the data is of a site with other patterns (${describe(stored)}) than this one (${describe(site)}): start with an empty store`,
+  );
 }
 
 /**
@@ -45,9 +58,14 @@ export function encodeParts({ range, ahead }: StoredParts): Uint8Array {
 export function readParts(store: Pick<Store, "get">): StoredParts | undefined {
   const bytes = store.get(PARTS_KEY);
   if (bytes === undefined || store.get(FILLING_KEY) !== undefined) return undefined;
-  const [, parts, first, last, ahead] = list(read(bytes));
+  const [, parts, first, last, ahead, partsWithPatterns, patterns] = list(read(bytes));
   return {
-    range: { count: count(parts), first: count(first), last: count(last) },
+    range: {
+      count: count(partsWithPatterns ?? parts),
+      first: count(first),
+      last: count(last),
+      ...(patterns !== undefined && { patterns: list(patterns).map(String) }),
+    },
     ahead: list(ahead).map((copied) => {
       const [from, to, clock] = list(copied);
       return { first: count(from), last: count(to), clock: clockFromPlain(clock) };

@@ -8,12 +8,12 @@
  * @see SPEC.md S-9
  */
 import type { Dot } from "@vclock/clock";
-import { hasPart } from "@vclock/protocol/internal";
+import { hasPart, partOfKey } from "@vclock/protocol/internal";
 import { InvalidConfigError } from "../errors.js";
 import type { SiteCore } from "./core.js";
 import type { PartRange } from "./io.js";
-import { partOf } from "./part-of.js";
 import {
+  checkPatterns,
   clockOf,
   type CopiedParts,
   encodeParts,
@@ -38,6 +38,7 @@ export class Parts {
       this.#write();
       return;
     }
+    checkPatterns(stored.range, range);
     if (!isSame(stored.range, range)) {
       throw new InvalidConfigError(
         `parts: the store has the parts ${describe(stored.range)}, not ${describe(range)}: start with an empty store, and fill it from this one`,
@@ -57,15 +58,14 @@ export class Parts {
 
   /** The part of a key, if this worker serves it. */
   served(key: string): number | undefined {
-    const part = partOf(key, this.range.count);
+    const part = partOfKey(key, this.range);
     return hasPart(this.range, part) ? part : undefined;
   }
 
   /** Why a request for a key cannot be answered here. */
   notServed(key: string): string {
-    const { count } = this.range;
     const { name } = this.#core.config;
-    return `${key} is in part ${partOf(key, count)}, and ${name} serves ${describe(this.range)}`;
+    return `${key} is in part ${partOfKey(key, this.range)}, and ${name} serves ${describe(this.range)}`;
   }
 
   /**

@@ -5,8 +5,8 @@
  * cost more than the request itself. So the client connects to more workers once enough requests
  * were passed on, and sends further ones straight to the right worker.
  */
-import { type ClientReply, partOf } from "@vclock/protocol";
-import { hasPart } from "@vclock/protocol/internal";
+import type { ClientReply } from "@vclock/protocol";
+import { hasPart, partOfKey } from "@vclock/protocol/internal";
 import { Budget } from "../time/deadline.js";
 import type { Endpoint } from "./endpoint.js";
 import type { Plan } from "../connection/pending.js";
@@ -43,9 +43,9 @@ export class Workers {
    * @returns `undefined` if there is none, so that the server in use has to pass the request on
    */
   choose({ key, writes }: Plan, used: Chosen): Chosen | undefined {
-    const { parts, node } = used.connection.hello;
+    const { parts, patterns, node } = used.connection.hello;
     if (key === undefined || parts === undefined || this.#endpoints.length === 1) return used;
-    const part = partOf(key, parts.count);
+    const part = partOfKey(key, { count: parts.count, patterns });
     if (hasPart(parts, part)) return used;
     // A write must not overtake an earlier one of the same key.
     if (writes && this.#passedOn.has(key)) return undefined;

@@ -16,6 +16,8 @@ export default class SiteInit extends VcCommand {
   static override examples = examples({
     "Create a site on the NATS server of this machine":
       "vc site init --nats nats://localhost:4222 --site eu",
+    "Keep the private keys of each user of an app in one part":
+      "vc site init --nats nats://localhost:4222 --site eu --pattern 'users/*/'",
     "Store each update on three NATS servers":
       "vc site init --nats nats://a.example,nats://b.example,nats://c.example --site eu --replicas 3",
     "Replicate the site us to the site eu":
@@ -24,7 +26,7 @@ export default class SiteInit extends VcCommand {
   static override exits = NATS_EXITS;
   static override documents = {
     "--json":
-      '{"site", "id", "parts", "steps": [{"name", "what", "state", "replicas"}], "warnings": [{"code", "message", "hint"}], "unchecked"?: {"message", "hint"}, "next"}; next is the command that starts a worker. state is "exists", "created" or "changed", and with --dry-run "missing" or "outdated"',
+      '{"site", "id", "parts", "patterns"?, "steps": [{"name", "what", "state", "replicas"}], "warnings": [{"code", "message", "hint"}], "unchecked"?: {"message", "hint"}, "next"}; next is the command that starts a worker. state is "exists", "created" or "changed", and with --dry-run "missing" or "outdated"',
   };
   static override related = ["serve", "doctor", "site migrate"];
   static override flags = {
@@ -35,6 +37,10 @@ export default class SiteInit extends VcCommand {
       description:
         "number of parts, which limits the number of workers: a power of two, the same for all sites. It cannot be changed later [default: 64]",
     }),
+    pattern: listOption(
+      "PATTERN",
+      "keep the keys that start with the same match in one part, as 'users/*/' does for each user. It cannot be changed later [default: those of the copied site, or none]",
+    ),
     replicas: Flags.integer({
       helpValue: "N",
       description: "NATS servers that store each update: 1, 3 or 5 [default: 1, or unchanged]",
@@ -67,6 +73,7 @@ export default class SiteInit extends VcCommand {
       ...connectionOf(flags.nats, this.settings(flags)),
       site,
       parts,
+      patterns: flags.pattern,
       replicas,
       batches,
       stamps,

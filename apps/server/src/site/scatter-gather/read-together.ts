@@ -8,7 +8,8 @@
  */
 import { VersionVector } from "@vclock/clock";
 import type { ChangedKey, ReadReply, ReadRequest } from "@vclock/protocol";
-import { type PartRange, partOf } from "@vclock/replica/site";
+import { partOfKey } from "@vclock/protocol/internal";
+import type { PartRange } from "@vclock/replica/site";
 import { failure } from "../../errors/failure.js";
 import { mergePages, shareOf } from "./pages.js";
 import { type Asked, FailedRequest, type PartReply, type Workers } from "../workers.js";
@@ -68,7 +69,7 @@ async function firstPieces(workers: Workers, asked: Asked<ReadRequest>): Promise
   }
   const parts = new Map<number, string[]>();
   for (const name of new Set([key, ...others])) {
-    const part = workers.together(partOf(name, workers.range.count));
+    const part = workers.together(partOfKey(name, workers.range));
     parts.set(part, [...(parts.get(part) ?? []), name]);
   }
   const asking = [...parts].map(async ([part, [first = key, ...rest]]): Promise<Piece> => {

@@ -1,7 +1,7 @@
 /** Makes a complete pull the device's cut, in one step. @see SPEC.md D-4, D-5, D-10 */
 import { CausalContext, dotsEqual, VersionVector } from "@vclock/clock";
 import type { Receipt } from "@vclock/protocol";
-import { isWithin } from "@vclock/protocol/internal";
+import { isWithin, type Partitioning } from "@vclock/protocol/internal";
 import { assert } from "../assert.js";
 import { checkFilesAfterPull } from "../files/uploaded.js";
 import { type Pair, withinTest } from "../key-order.js";
@@ -25,8 +25,8 @@ export interface InstallOptions extends Omit<RestoreEvidence, "number"> {
   readonly isFinal: boolean;
   /** Whether to send lost versions again at once. */
   readonly resends: boolean;
-  /** Into how many parts the servers divide the keys. */
-  readonly parts: number;
+  /** How the servers divide the keys. A cluster has one part. */
+  readonly parts: Partitioning;
   readonly wallMs: number;
   /** The server's time in the last reply. */
   readonly reading: Reading | undefined;

@@ -5,8 +5,8 @@
  * @see SPEC.md D-5, D-10
  */
 import { VersionVector } from "@vclock/clock";
-import { type ChangesReply, partOf } from "@vclock/protocol";
-import { FEW_PREFIXES_MAX, prefixesOf, tagOf } from "@vclock/protocol/internal";
+import type { ChangesReply } from "@vclock/protocol";
+import { FEW_PREFIXES_MAX, partOfKey, partOfPrefix, prefixesOf } from "@vclock/protocol/internal";
 import { install } from "../cut/install.js";
 import { Pull, type PullRequest } from "../cut/pull.js";
 import { listActivePrefixes, sessionOf, timeOf, type Witness } from "../meta.js";
@@ -292,7 +292,7 @@ export class Puller {
   #ask(pull: Pull, connection: Connection, greets: boolean): void {
     const { timeoutMs } = this.#core.config;
     const asked = this.#asked(pull, connection);
-    this.#isWatchOutdated = connection.parts > 1;
+    this.#isWatchOutdated = connection.parts.count > 1;
     this.#pages.next(pull, {
       connection,
       greets,
@@ -396,8 +396,8 @@ export class Puller {
       return false;
     // In a site, the receipt is in the part of its key, which the request may not have reached.
     const { parts, hello } = connection;
-    const reachesPart = (prefix: string): boolean =>
-      tagOf(prefix) === undefined || partOf(prefix, parts) === partOf(witness.key, parts);
+    const part = partOfKey(witness.key, parts);
+    const reachesPart = (prefix: string): boolean => (partOfPrefix(prefix, parts) ?? part) === part;
     const isVisible = witness.user === hello.user && prefixes.some(reachesPart);
     return (
       isVisible &&

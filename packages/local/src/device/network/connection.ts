@@ -4,6 +4,7 @@ import {
   DEVICES,
   EchoRestorer,
   INCREMENTS,
+  type Partitioning,
   type PieceReply,
   STREAMS,
   supports,
@@ -50,8 +51,8 @@ export class Connection {
   readonly hasStreams: boolean;
   readonly user: Owner;
   readonly isSignedIn: boolean;
-  /** Into how many parts the servers divide the keys; 1 in a cluster. */
-  readonly parts: number;
+  /** How the servers divide the keys. A cluster has one part. */
+  readonly parts: Partitioning;
   readonly echo: EchoRestorer = new EchoRestorer();
   /** Whether the server takes increments together with other changes. */
   takesBatches: boolean;
@@ -74,7 +75,7 @@ export class Connection {
     this.takesBatches = supports(hello.capabilities, INCREMENTS);
     this.user = { subject: subjectOf(token), user: hello.user };
     this.isSignedIn = hello.user === undefined ? token !== undefined : hello.user !== ANONYMOUS;
-    this.parts = hello.parts?.count ?? 1;
+    this.parts = { count: hello.parts?.count ?? 1, patterns: hello.patterns };
   }
 
   /** Since when a reply is owed, and nothing has arrived; infinite if none is owed. */

@@ -1,7 +1,7 @@
 /** Adds up groups: what is left of them, and how much room that needs. @see SPEC.md D-7, R-22 */
 import { CausalContext, VersionVector } from "@vclock/clock";
-import { partOf, requestFrameBytesMax, utf8Length } from "@vclock/protocol";
-import { isWithin } from "@vclock/protocol/internal";
+import { requestFrameBytesMax, utf8Length } from "@vclock/protocol";
+import { isWithin, type Partitioning, partOfKey } from "@vclock/protocol/internal";
 import { localDot } from "../meta.js";
 import type { Group } from "../rules.js";
 import type { Change, StateChanges } from "../state.js";
@@ -14,8 +14,8 @@ import type { Merger } from "./merged.js";
 const VERSION_BYTES = 72;
 
 export interface RequestLimits {
-  /** Into how many parts the servers divide the keys; 1 in a cluster. */
-  readonly parts: number;
+  /** How the servers divide the keys. A cluster has one part. */
+  readonly parts: Partitioning;
   readonly valueBytesMax: number;
 }
 
@@ -67,7 +67,7 @@ export class NetEffect {
   /** @param group a later one than those that it has */
   with(group: Group): Trial {
     const { parts, valueBytesMax } = this.#limits;
-    const part = this.#part ?? partOf(group.changes[0].key, parts);
+    const part = this.#part ?? partOfKey(group.changes[0].key, parts);
     const effects = new Map<string, KeyEffect>();
     let { totals } = this;
     for (const change of group.changes) {
@@ -108,7 +108,7 @@ export class NetEffect {
     const context = before.context.merge(change.context);
     const [sent = change] = live;
     const { goesAlone } = rules.classifyChange(delta, change);
-    const isInPart = partOf(change.key, this.#limits.parts) === part;
+    const isInPart = partOfKey(change.key, this.#limits.parts) === part;
     return {
       live,
       context,

@@ -18,7 +18,7 @@ import { Tracker } from "./tracking.js";
 
 const DENIED: Failure = { code: "VC_NOT_ALLOWED", detail: "no-permission", message: "" };
 const QUOTA: Failure = { code: "VC_STORE_FULL", detail: "quota", message: "" };
-const OPTIONS = { parts: 1, bytesMax: 1e6, changesMax: 1, nowMs: 0, random: 0 };
+const OPTIONS = { parts: { count: 1 }, bytesMax: 1e6, changesMax: 1, nowMs: 0, random: 0 };
 const SERVER = "s1" as NodeId;
 
 const valueOf = (bytes: number) => ({ tag: ValueTag.msgpack, bytes: new Uint8Array(bytes) });
@@ -56,7 +56,7 @@ class Device {
       const nextDot = () => ({ node: SERVER, counter: ++this.#counter });
       const dots = inFlight(delta).map(nextDot);
       const receipt = { number: delta.meta.push, print: 0, dots, dot: nextDot() };
-      acknowledged(delta, delta.meta, receipt, { parts: 1, user: undefined, nowMs: 0 });
+      acknowledged(delta, delta.meta, receipt, { parts: { count: 1 }, user: undefined, nowMs: 0 });
     });
   }
 
@@ -72,7 +72,10 @@ class Device {
       tried: new Set<string>(),
     };
     this.step((delta) => {
-      const attempt = nextAttempt(delta, round, { parts: 1, valueBytesMax: VALUE_BYTES_MAX });
+      const attempt = nextAttempt(delta, round, {
+        parts: { count: 1 },
+        valueBytesMax: VALUE_BYTES_MAX,
+      });
       nextPush(delta, { ...OPTIONS, chosen: attempt?.changes });
     });
   }

@@ -1,7 +1,7 @@
 /** How changes leave a push, and the outbox. @see SPEC.md D-4, D-6, D-7 */
 import { CausalContext, type Dot, dotsEqual } from "@vclock/clock";
-import { partOf, type Receipt } from "@vclock/protocol";
-import { isWithin } from "@vclock/protocol/internal";
+import type { Receipt } from "@vclock/protocol";
+import { isWithin, type Partitioning, partOfKey } from "@vclock/protocol/internal";
 import { listActivePrefixes, type Meta, type Refused } from "../meta.js";
 import { learnName } from "../owner.js";
 import {
@@ -34,8 +34,8 @@ export type Sending = Pick<Meta, "writer" | "push" | "resets">;
 
 /** Where and when a reply has arrived. */
 export interface Arrival {
-  /** Into how many parts the servers divide the keys. */
-  readonly parts: number;
+  /** How the servers divide the keys. A cluster has one part. */
+  readonly parts: Partitioning;
   /** The user of the connection. */
   readonly user: string | undefined;
   readonly nowMs: number;
@@ -48,7 +48,11 @@ export function isInFlight(meta: Meta, { writer, push, resets }: Sending): boole
 }
 
 /** Takes a receipt from a reply or a pull. Only the first one for the push in flight counts. */
-export function confirm(delta: StateChanges, { dots, ...receipt }: Receipt, parts: number): void {
+export function confirm(
+  delta: StateChanges,
+  { dots, ...receipt }: Receipt,
+  parts: Partitioning,
+): void {
   const { push, flight, confirmed, ahead } = delta.meta;
   const changes = receipt.number === push ? inFlight(delta) : [];
   const [first] = changes;
@@ -64,7 +68,7 @@ export function confirm(delta: StateChanges, { dots, ...receipt }: Receipt, part
     next = own ?? next;
   }
   delta.rules.afterReceipt(delta, changes);
-  const part = partOf(first.key, parts);
+  const part = partOfKey(first.key, parts);
   delta.setMeta({
     confirmed: CausalContext.of(confirmed, [dot]).ceiling(),
     ahead: [...ahead.filter((each) => each.part !== part), { part, dot }],

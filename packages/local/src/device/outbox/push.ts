@@ -3,12 +3,11 @@ import { CausalContext } from "@vclock/clock";
 import {
   type DeleteRequest,
   type KeyChange,
-  partOf,
   TTL_MS_MAX,
   type UpdateRequest,
   type Writer,
 } from "@vclock/protocol";
-import { addRequest } from "@vclock/protocol/internal";
+import { addRequest, type Partitioning, partOfKey } from "@vclock/protocol/internal";
 import { assert } from "../assert.js";
 import { type Meta, sessionOf } from "../meta.js";
 import type { Change, StateChanges } from "../state.js";
@@ -32,8 +31,8 @@ type Sent<R> = Omit<R, "id" | "timeoutMs" | "writer"> & { readonly writer: Write
 export type Push = Sent<UpdateRequest> | Sent<DeleteRequest>;
 
 export interface PushOptions {
-  /** Into how many parts the servers divide the keys; 1 in a cluster. */
-  readonly parts: number;
+  /** How the servers divide the keys. A cluster has one part. */
+  readonly parts: Partitioning;
   /** A push exceeds this size only if its first group does. */
   readonly bytesMax: number;
   readonly changesMax: number;
@@ -101,16 +100,16 @@ function oldest(delta: StateChanges, options: PushOptions): readonly Change[] {
   let groups = 0;
   let part = 0;
   let overtakes = delta.base.unsent.size > IN_ORDER_MAX ? OVERTAKEN_MAX : 0;
-  const fits = ({ key }: Change): boolean => !chosen.has(key) && partOf(key, parts) === part;
+  const fits = ({ key }: Change): boolean => !chosen.has(key) && partOfKey(key, parts) === part;
   const needsOwnPush = (change: Change): boolean =>
     delta.rules.classifyChange(delta, change).goesAlone ||
     (change.amount !== undefined && (!takesBatches || !!change.isRetry));
   for (const group of listFreeGroups(delta)) {
     if (first === undefined) {
       first = group[0];
-      part = partOf(first.key, parts);
+      part = partOfKey(first.key, parts);
     }
-    if (partOf(group[0].key, parts) !== part && (overtakes -= group.length) >= 0) continue;
+    if (partOfKey(group[0].key, parts) !== part && (overtakes -= group.length) >= 0) continue;
     bytes += bytesOf(group) + CONTEXT_BYTES * group.length;
     const leads = first.amount === undefined ? 0 : 1;
     const hasRoom = bytes <= bytesMax && leads + chosen.size + group.length <= changesMax;
@@ -131,7 +130,7 @@ function buildRequest(
   const [first, ...others] = changes.map((change) => keyChange(delta, change, nowMs));
   assert(first !== undefined, "a push has no changes");
   const { key, value, context, ttlMs } = first;
-  const ahead = meta.ahead.filter(({ part }) => part === partOf(key, parts));
+  const ahead = meta.ahead.filter(({ part }) => part === partOfKey(key, parts));
   const writer: Writer = {
     id: meta.writer,
     number: meta.push,

@@ -1,6 +1,6 @@
 /** How a store continues without entries that have left a log too early. @see SPEC.md S-13 */
 import type { VersionVector } from "@vclock/clock";
-import { hasPart } from "@vclock/protocol/internal";
+import { hasPart, partOfKey } from "@vclock/protocol/internal";
 import { fromUtf8 } from "../../bytes/utf8.js";
 import { inspectCut } from "../../inspect.js";
 import { openCore } from "../../state/core.js";
@@ -8,7 +8,6 @@ import { dotRange, Table, textOfKey } from "../../state/layout/keyspace.js";
 import type { Batch, Store } from "../../store.js";
 import { clusterOfOne } from "../config.js";
 import type { PartRange, SiteConfig } from "../io.js";
-import { partOf } from "../part-of.js";
 import { readParts } from "../parts-record.js";
 
 /**
@@ -45,7 +44,7 @@ export function hasChangesIn(
   for (const [log, until] of to.filter((node, counter) => counter > from.get(node)))
     for (const table of [Table.versions, Table.deletes])
       for (const [, key] of store.range(dotRange(table, log, from.get(log), until)))
-        if (hasPart(parts, partOf(fromUtf8(key), parts.count))) return true;
+        if (hasPart(parts, partOfKey(fromUtf8(key), parts))) return true;
   return false;
 }
 

@@ -6,11 +6,11 @@
  */
 import type { VersionVector } from "@vclock/clock";
 import { ENTRY_CHANGES_MAX, type LogChange } from "@vclock/protocol";
+import { partOfKey } from "@vclock/protocol/internal";
 import type { WaitingRequest } from "../../requests/waiting-request.js";
 import { allows } from "../../state/format-limit.js";
 import type { SiteCore } from "../core.js";
 import { InFlight } from "./in-flight.js";
-import { partOf } from "../part-of.js";
 
 /** Requests wait no longer than this, so that a lost entry delays only its own requests. */
 const HOLD_MS = 50;
@@ -160,10 +160,10 @@ export class Batcher {
     this.#awaited.add(id);
     this.#awaitedWrites += writes.length;
     this.#sentMs = nowMs;
-    const { count, first, last } = site.parts;
+    const { first, last } = site.parts;
     const placed =
       writes.length === 1
-        ? { part: partOf((changes[0] as LogChange).key, count), entry: { deps, changes } }
+        ? { part: partOfKey((changes[0] as LogChange).key, site.parts), entry: { deps, changes } }
         : { part: first, lastPart: last, entry: { type: "batch", deps, changes } as const };
     commands.push({ type: "publish", id, ...placed, untilMs });
   }

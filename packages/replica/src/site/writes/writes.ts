@@ -11,7 +11,7 @@ import {
   type UpdateRequest,
   type Writer,
 } from "@vclock/protocol";
-import { receiptKeyIn, type WriteRequest } from "@vclock/protocol/internal";
+import { partOfKey, receiptKeyIn, type WriteRequest } from "@vclock/protocol/internal";
 import { assert } from "../../assert.js";
 import { nameOfNode } from "../../config.js";
 import {
@@ -46,7 +46,6 @@ import type { SiteCore } from "../core.js";
 import { additionTo, correctionOf, foldOf } from "./counters.js";
 import type { LogInput } from "../io.js";
 import type { Publisher } from "../logs.js";
-import { partOf } from "../part-of.js";
 import type { Parts } from "../parts.js";
 import { counterAfter, dotOfChange } from "../sequence.js";
 
@@ -246,7 +245,7 @@ export class SiteWrites implements Publisher {
     writer: Writer,
   ): SiteReceipt | undefined {
     const { state, site } = this.#core;
-    const part = partOf(request.key, site.parts.count);
+    const part = partOfKey(request.key, site.parts);
     const key = receiptKeyIn(writer.id, part, site.parts.count);
     const decided =
       this.#faultOfParts(request) ?? decide(this.#core, key, request, writer, authorOf(waiting));
