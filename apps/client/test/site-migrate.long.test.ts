@@ -1,12 +1,13 @@
 /** `vc site migrate`, from a real cluster into a real site. */
-import { existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 
-import type { Client } from "@vclock/sdk";
+import { type Client, remove } from "@vclock/sdk";
 import { isNatsFrom, natsVersion, NatsCluster, skipped } from "@vclock/toolkit/nats";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { TcpLink } from "@vclock/toolkit/tcp-link";
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 
 import { storableOf } from "../src/values/json-value.js";
 import { Commands, OwnCluster } from "./support/cluster.js";
@@ -215,6 +216,40 @@ describe.skipIf(natsVersion === undefined)(`moving to a site${skipped}`, () => {
     }
     await old?.update("large", "x");
     expect(await migrate()).toMatchObject({ copied: 1 });
+  });
+
+  it("keeps values with a TTL if the site is far away", async () => {
+    // These keys come in one reply, and the last ones wait for their turn for many round trips.
+    const keys = Array.from({ length: 1_000 }, (_, i) => `far/${i}`);
+    await old?.updateMany(keys.map((key) => [key, "a", { ttlMs: HOUR_MS }]));
+    const links = await Promise.all(
+      site.ports.map((port) => TcpLink.open({ host: "127.0.0.1", port: Number(port) })),
+    );
+    onTestFinished(async () => void (await Promise.all(links.map((link) => link.close()))));
+    for (const link of links) link.delay(500);
+    const near = site.ports.map((port) => `localhost:${port}`);
+    const far = words().map((word) => links[near.indexOf(word)]?.address ?? word);
+    expect(await runJson(["site migrate", ...far])).toMatchObject({ code: 0 });
+    expect((await now?.getMany(keys))?.filter((value) => value === undefined).length).toBe(0);
+    expect(await migrate()).toMatchObject({ copied: 0, deleted: 0 });
+    await old?.updateMany(keys.map((key) => [key, remove] as const));
+    expect(await migrate()).toMatchObject({ deleted: keys.length });
+  }, 120_000);
+
+  it("does not bring back a value that is gone from the site, but an import does", async () => {
+    await old?.update("lost/a", "a", { ttlMs: HOUR_MS });
+    await migrate();
+    await now?.delete("lost/a");
+    expect((await migrate()).keys.changed).toContain("lost/a");
+    const hosts = ({ ports }: Commands) => ["--hosts", ...ports.map((port) => `localhost:${port}`)];
+    const { stdout } = await runCommand(["export", "lost/", ...hosts(cluster)]);
+    const file = join(dir, "expiring.jsonl");
+    // The lines that the manual selects.
+    const expiring = stdout.split("\n").filter((line) => line !== "" && JSON.parse(line).expires);
+    writeFileSync(file, expiring.join("\n"));
+    expect(await runCommand(["import", file, ...hosts(site)])).toMatchObject({ code: 0 });
+    expect(await now?.read("lost/a")).toMatchObject({ value: "a", ttlMs: expect.any(Number) });
+    for (const client of [old, now]) await client?.delete("lost/a");
   });
 
   // Late in the file, because each later migration compares these keys.

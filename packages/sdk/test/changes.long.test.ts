@@ -1,6 +1,6 @@
 /** Changes from real servers. */
 import { nodeId, VersionVector } from "@vclock/clock";
-import { describe, expect, it, onTestFinished } from "vitest";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { connect, type Change, type Changes } from "../src/index.js";
 import { eventually } from "./support/eventually.js";
 import { FakeServer } from "./support/fake-server.js";
@@ -53,6 +53,16 @@ describe("changes", () => {
     expect(new Map(told as [string, number][])).toEqual(
       new Map([0, 1, 2, 3, 4].map((i) => [`user:${i}`, i])),
     );
+  });
+
+  it("have the TTL that is left when the consumer gets to them", async () => {
+    const [, client] = await startCluster(1);
+    for (const key of ["a", "b"]) await client.update(key, 1, { ttlMs: 60_000 });
+    const changes = client.changes("", { since: "beginning", once: true });
+    await changes.next();
+    const later = vi.spyOn(performance, "now").mockReturnValue(performance.now() + 20_000);
+    const { value } = await changes.next().finally(() => later.mockRestore());
+    expect(value?.type === "changed" && value.versions[0]?.ttlMs).toBeLessThanOrEqual(40_000);
   });
 
   it("go on from a token, at any server", async () => {

@@ -39,6 +39,9 @@ it.each([
   ["the same value from a client", ["a@s1:10"], ["a@eu:10"], [], [], true],
   ["a longer time to live", ["a@s1:10 90"], ["a@eu:1 60"], ["a"], ["eu:1"], false],
   ["a time that was measured later", ["a@s1:1 60"], ["a@eu:1 61"], [], [], true],
+  ["a copy that took long to arrive", ["a@s1:1 60"], ["a@eu:1 600"], [], [], true],
+  ["a TTL that the site has renewed", ["a@s1:1 60"], ["a@eu:10 600"], [], [], false],
+  ["one of two TTLs was deleted", ["a@s1:1 60"], ["a@eu:1 60", "a@eu:2 90"], [], ["eu:2"], false],
   ["a counter that keeps its dot", ["7@s1:1"], ["5@eu:1"], ["7"], ["eu:1"], false],
   ["a counter of the site", ["7@s1:1"], ["9@eu:10"], [], [], false],
 ])("%s", (_what, source, site, missing, outdated, isSame) => {

@@ -10,7 +10,7 @@ import type { Dot } from "@vclock/clock";
 import { type FileVersion, isSameVersion } from "../values/file-version.js";
 import type { GivenVersion } from "../values/given-version.js";
 
-/** How much the times to live of a value and its copy may differ. */
+/** Equal values count as one if their TTLs differ by at most this much. */
 const TIMES_DIFFER_MS_MAX = 5_000;
 
 /** A value, and the update that wrote it. */
@@ -46,17 +46,40 @@ export function difference(
   copied: Copied,
   isReported = false,
 ): Difference {
-  const others = target.filter(isNotIn(source));
+  const { absent, others } = unmatched(source, target, copied);
   const outdated = others.filter(({ dot }) => copied.hasWritten(dot));
   // A counter keeps its dot when another server adds to it.
   const hasCounted = isReported || outdated.some(isNumber);
   const isNew = (version: DottedVersion): boolean =>
     !copied.hasCopied(version.dot) || (hasCounted && isNumber(version));
-  const absent = source.filter(isNotIn(target));
   return {
     missing: absent.filter(isNew),
     outdated: outdated.map(({ dot }) => dot),
     isSame: absent.length === 0 && others.length === 0,
+  };
+}
+
+/**
+ * The versions that only the cluster has, and those that only the site has.
+ *
+ * A TTL is measured over the network, so the times of a value and its copy can differ by any
+ * amount. If the dots show that the value was copied, and that a copy has written an equal one,
+ * they belong together. Otherwise that copy would be deleted as outdated, and never written again.
+ */
+function unmatched(
+  source: readonly DottedVersion[],
+  target: readonly DottedVersion[],
+  copied: Copied,
+): Record<"absent" | "others", readonly DottedVersion[]> {
+  const absent = source.filter(isNotIn(target));
+  const others = target.filter(isNotIn(source));
+  const isCopy = (original: DottedVersion, copy: DottedVersion): boolean =>
+    copied.hasCopied(original.dot) &&
+    copied.hasWritten(copy.dot) &&
+    isSameVersion(original, copy, Number.POSITIVE_INFINITY);
+  return {
+    absent: absent.filter((original) => !others.some((copy) => isCopy(original, copy))),
+    others: others.filter((copy) => !absent.some((original) => isCopy(original, copy))),
   };
 }
 

@@ -1,14 +1,13 @@
 /** Carries out a plan. It replaces only what the preview has seen. */
 import { CausalContext } from "@vclock/clock";
 import { DELETED } from "@vclock/protocol/internal";
-import type { Access, ReadResult } from "@vclock/sdk";
+import type { Access } from "@vclock/sdk";
 
 import { repeated, type Writes } from "../keys/bulk-writes.js";
 import type { KeyVersions } from "../keys/put-steps.js";
 import { type PutOutcome, putVersions } from "../keys/put-versions.js";
-import { toGivenVersion } from "../values/given-version.js";
 import { remainingOf, type Step } from "./decide.js";
-import { readAll } from "./live.js";
+import { type LiveKey, readAll } from "./live.js";
 import type { Plan } from "./plan.js";
 import { Sample } from "./sample.js";
 
@@ -62,16 +61,16 @@ async function applyBatch(
 ): Promise<void> {
   const keys = steps.flatMap((step) => step.keys.map(({ key }) => key));
   const reads = await readAll(client, keys, signal);
-  const readOf = (key: string): ReadResult => reads.get(key) as ReadResult;
+  const liveOf = (key: string): LiveKey => reads.get(key) as LiveKey;
   const first: KeyVersions[] = [];
   const last: KeyVersions[] = [];
   const edited: string[] = [];
   for (const step of steps) {
-    const present = (key: string) => readOf(key).versions.map(toGivenVersion);
+    const present = (key: string) => liveOf(key).versions;
     const remaining = remainingOf(step, present, keepsAuthors, Date.now());
     edited.push(...remaining.edited);
     for (const { key, versions } of remaining.writes) {
-      const read = readOf(key);
+      const { read } = liveOf(key);
       const context = read.type === "absent" ? CausalContext.empty : read.context;
       (isLast(step, key) ? last : first).push({ key, versions, context });
     }

@@ -5,7 +5,6 @@ import { shellWord } from "@vclock/toolkit/text";
 
 import { interrupted, UsageError } from "../cli/errors.js";
 import { repeated } from "../keys/bulk-writes.js";
-import { toGivenVersion } from "../values/given-version.js";
 import { type Choices, decide, savedOf, type Step } from "./decide.js";
 import { liveKeys, readAll } from "./live.js";
 import type { Plan } from "./plan.js";
@@ -39,7 +38,7 @@ export async function compare(
     const steps: Step[] = [];
     for (const listed of batch) {
       const compared = listed.keys.map((each) => {
-        return { ...each, live: reads.get(each.key)?.versions.map(toGivenVersion) ?? [] };
+        return { ...each, live: reads.get(each.key)?.versions ?? [] };
       });
       const unit = { ...listed, keys: compared };
       const decision = decide(unit, options);

@@ -2,7 +2,7 @@
  * Follows changes: sends request after request to whichever server answers, and yields what is new.
  */
 import { CausalContext, VersionVector } from "@vclock/clock";
-import type { ChangesReply } from "@vclock/protocol";
+import type { ChangesReply, Version } from "@vclock/protocol";
 import { ChangeCursor, isComplete } from "@vclock/protocol/internal";
 import { budgetFor } from "../time/deadline.js";
 import type { Change, Changes, ChangesOptions } from "../api/change.js";
@@ -138,6 +138,7 @@ export class ChangeStream<T> implements Changes<T> {
   async *#take(reply: ChangesReply): AsyncGenerator<Change<T>, void, undefined> {
     const { state, codec } = this.#deps;
     const { clock, server } = reply;
+    const cameMs = performance.now();
     state?.saw(clock);
     for (const { change, token } of this.#cursor.take(reply)) {
       if (change === undefined) {
@@ -150,11 +151,20 @@ export class ChangeStream<T> implements Changes<T> {
       const dots = change.versions.map(({ dot }) => dot);
       const context = CausalContext.of(clock, dots);
       state?.saw(context.ceiling());
-      const versions = await codec.decode<T>(key, change.versions);
+      // A reply has many keys, and a slow consumer gets to the last one much later. Its TTL is
+      // then shorter, or a copy of the value would outlive it.
+      const waitedMs = Math.floor(performance.now() - cameMs);
+      const aged = change.versions.map((version) => after(waitedMs, version));
+      const versions = await codec.decode<T>(key, aged);
       const conflict = versions.length > 1;
       yield { type: "changed", key, versions, conflict, context, token, server };
     }
   }
+}
+
+function after(waitedMs: number, version: Version): Version {
+  const { ttlMs } = version;
+  return ttlMs === undefined ? version : { ...version, ttlMs: Math.max(0, ttlMs - waitedMs) };
 }
 
 function sinceOf(since: ChangesOptions["since"]): VersionVector | undefined {
