@@ -2,7 +2,7 @@ import { type ClientRequest } from "@vclock/protocol";
 import { partOf } from "@vclock/replica/site";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { placeOf } from "./place.js";
+import { partsToFollow, placeOf } from "./place.js";
 
 const range = { count: 8, first: 0, last: 3 };
 /** Keys by their part. */
@@ -63,6 +63,24 @@ describe("a worker with the parts 0 to 3 of 8", () => {
       }),
     );
     expect(placeOf(list(`user:{${there}}`), range)).toBe(4);
+  });
+});
+
+describe("the changes of a device, with the pattern users/*/", () => {
+  const patterned = { ...range, patterns: ["users/*/"] };
+  const homeIn = (part: number): string => {
+    for (let i = 0; ; i++) if (partOf(`users/${i}/`, 8) === part) return `users/${i}/`;
+  };
+  it.each([
+    [[homeIn(0), `spaces/{${near}}/`], [0, 1], "here"],
+    [[`${homeIn(4)}app/`, `spaces/{${there}}/`], [4], 4],
+    [[homeIn(5), `spaces/{${near}}/`], [1, 5], "several"],
+    [[homeIn(0), "users/"], undefined, "several"],
+  ])("%j are in the parts %j", ([prefix = "", ...prefixes], parts, place) => {
+    const wait = { since: undefined, limit: 9, waitMs: 0, device: { writer: "w", prefixes } };
+    const request = { ...common, type: "changes", prefix, ...wait } as const;
+    expect(partsToFollow(request, patterned)).toEqual(parts);
+    expect(placeOf(request, patterned)).toBe(place);
   });
 });
 

@@ -2,7 +2,7 @@
  * Where a request has to go: the keys of a site are distributed over parts, and each worker keeps
  * some of these.
  */
-import type { ClientRequest } from "@vclock/protocol";
+import type { ChangesRequest, ClientRequest } from "@vclock/protocol";
 import { hasPart, partOfKey, partOfPrefix, prefixesOf } from "@vclock/protocol/internal";
 import type { PartRange } from "@vclock/replica/site";
 
@@ -18,18 +18,13 @@ export function placeOf(request: ClientRequest, range: PartRange): Place {
     case "trace":
       return "here";
     case "keys":
-      return placeOfPrefix(request.prefix, range);
-    case "changes": {
-      // A device's receipts are in the parts of the keys that it has written.
-      const [first = "here", ...others] = prefixesOf(request).map((each) =>
-        placeOfPrefix(each, range),
-      );
-      return others.every((place) => place === first) ? first : "several";
-    }
+      return placeOfParts(partsOfPrefixes([request.prefix], range), range);
+    case "changes":
+      return hasAll(range) ? "here" : placeOfParts(partsToFollow(request, range), range);
     case "read":
       return request.page === undefined
         ? placeOfKeys([request.key, ...(request.others ?? [])], range)
-        : placeOfPrefix(request.key, range);
+        : placeOfParts(partsOfPrefixes([request.key], range), range);
     case "update":
     case "delete":
       // The worker rejects the request if the other keys are not in the same part.
@@ -37,14 +32,35 @@ export function placeOf(request: ClientRequest, range: PartRange): Place {
   }
 }
 
+/**
+ * The parts whose changes a request follows, in order; `undefined` for all.
+ *
+ * A device's receipts are in the parts of the keys that it has written. So it gets those of its
+ * changes to these prefixes, and expects no others.
+ */
+export function partsToFollow(request: ChangesRequest, range: PartRange): number[] | undefined {
+  return partsOfPrefixes(prefixesOf(request), range);
+}
+
+function partsOfPrefixes(prefixes: readonly string[], range: PartRange): number[] | undefined {
+  const parts = prefixes.map((prefix) => partOfPrefix(prefix, range));
+  if (!parts.every((part) => part !== undefined)) return undefined;
+  return [...new Set(parts)].toSorted((a, b) => a - b);
+}
+
 function placeOfKeys(keys: readonly string[], range: PartRange): Place {
   const parts = keys.map((key) => partOfKey(key, range));
+  return placeOfParts(parts, range);
+}
+
+/** @param parts `undefined` for all */
+function placeOfParts(parts: readonly number[] | undefined, range: PartRange): Place {
+  if (parts === undefined) return hasAll(range) ? "here" : "several";
   if (parts.every((part) => hasPart(range, part))) return "here";
   const [first = 0] = parts;
   return parts.every((part) => part === first) ? first : "several";
 }
 
-function placeOfPrefix(prefix: string, range: PartRange): Place {
-  if (range.last - range.first + 1 === range.count) return "here";
-  return partOfPrefix(prefix, range) === undefined ? "several" : placeOfKeys([prefix], range);
+function hasAll({ count, first, last }: PartRange): boolean {
+  return last - first + 1 === count;
 }

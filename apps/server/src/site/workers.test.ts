@@ -1,4 +1,6 @@
 import type { ClientRequest, ReadRequest, UpdateRequest } from "@vclock/protocol";
+import { hasPart } from "@vclock/protocol/internal";
+import fc from "fast-check";
 import { expect, it, onTestFinished, vi } from "vitest";
 import { FakeSite } from "../../test/support/fake-site.js";
 import { type Asked, FailedRequest, type Post } from "./workers.js";
@@ -76,4 +78,34 @@ it("stops when its client leaves", async () => {
   const asked = site.asker.ask(3, { ...asking(read), signal: client.signal });
   client.abort(new Error("gone"));
   await expect(asked).rejects.toThrow(/gone|aborted/);
+});
+
+it("asks each worker that has one of the parts once, and needs no other", async () => {
+  const site = new FakeSite([0, 2, 4, 6]);
+  site.workers.splice(2, 1);
+  const { asker } = site;
+  const ask = vi.spyOn<Post, "ask">(site, "ask");
+  await asker.askAll(asking(read), [0, 1, 3, 6, 7]);
+  expect(ask.mock.calls.map(([part]) => part)).toEqual([0, 3, 6]);
+  // Now it knows their shares, and asks them all at once.
+  const again = asker.askAll(asking(read), [1, 2, 3, 7]);
+  expect(ask.mock.calls.slice(3).map(([part]) => part)).toEqual([1, 2, 7]);
+  expect(await again).toHaveLength(3);
+});
+
+it("leaves no part out while shares overlap and change", async () => {
+  const parts = fc.subarray([0, 1, 2, 3, 4, 5, 6, 7], { minLength: 1 });
+  const starts = fc.subarray([1, 2, 3, 4, 5, 6, 7]).map((others) => [0].concat(others));
+  const property = fc.asyncProperty(fc.array(parts), fc.array(starts), async (asks, shares) => {
+    const site = new FakeSite([0]);
+    const { asker } = site;
+    let asked = 0;
+    site.between = () => site.start(shares[asked++ % shares.length] ?? [0]);
+    for (const wanted of asks) {
+      const responses = await asker.askAll(asking(read), wanted);
+      const covered = wanted.filter((part) => responses.some((range) => hasPart(range, part)));
+      expect(covered).toEqual(wanted);
+    }
+  });
+  await fc.assert(property);
 });

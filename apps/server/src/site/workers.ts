@@ -61,6 +61,8 @@ type Range = Pick<PartRange, "first" | "last">;
 
 /** The reply of a worker, and the parts that it serves. */
 export interface PartReply<R extends ClientRequest = ClientRequest> extends Range {
+  /** The part for which it was asked. */
+  readonly part: number;
   readonly reply: ReplyOf<R["type"]>;
 }
 
@@ -93,18 +95,24 @@ export class Workers {
   readonly name: string;
   readonly range: PartRange;
   readonly #parts: WorkersParts;
-  /** The first parts of the ranges that the workers had when all were asked last. */
-  #starts: readonly number[] = [0];
+  readonly #all: readonly number[];
+  /**
+   * For each part, where the share ends of the worker that has last answered for it. Until one has,
+   * it is taken to have all the rest, so that it is not asked twice.
+   */
+  readonly #lasts: number[];
 
   constructor(parts: WorkersParts) {
     this.name = parts.name;
     this.range = parts.range;
     this.#parts = parts;
+    this.#all = Array.from({ length: this.range.count }, (_, part) => part);
+    this.#lasts = this.#all.map(() => this.range.count - 1);
   }
 
-  /** How many workers together have all parts, as far as is known. */
-  get count(): number {
-    return this.#starts.length;
+  /** How many workers {@link askAll} will ask, as far as is known. */
+  count(parts: readonly number[] = this.#all): number {
+    return this.#onePerWorker(parts).length;
   }
 
   /**
@@ -123,10 +131,12 @@ export class Workers {
       const request = withTimeLeft(asked.request, Math.ceil(asked.untilMs - performance.now()));
       if (this.#answers(part)) {
         const from = isWrite(request) ? { user, storageBytes, bytes: 0 } : undefined;
-        return successful({ ...this.range, reply: await askOwn(request, signal, at, from) });
+        return successful(part, { ...this.range, reply: await askOwn(request, signal, at, from) });
       }
       try {
-        return successful(await this.#send(part, request, asked));
+        const response = await this.#send(part, request, asked);
+        this.#lasts.fill(response.last, response.first, response.last + 1);
+        return successful(part, response);
       } catch (error) {
         signal.throwIfAborted();
         if (error instanceof FailedRequest) throw error;
@@ -139,19 +149,37 @@ export class Workers {
   }
 
   /**
-   * Asks workers that together have all parts. The ranges of some may overlap.
+   * Asks workers that together have some parts, by default all. The ranges of some may overlap.
+   *
+   * Shares can change at any time, so only a reply proves which parts it covers. What is left over
+   * is asked for next.
+   *
+   * @param parts in order
    * @throws FailedRequest
    */
-  async askAll<R extends ClientRequest>(asked: Asked<R>): Promise<readonly PartReply<R>[]> {
-    const responses = await Promise.all(this.#starts.map((part) => this.ask(part, asked)));
-    for (;;) {
-      const { starts, next } = coverOf(responses);
-      if (next >= this.range.count) {
-        this.#starts = starts;
-        return responses;
-      }
-      responses.push(await this.ask(next, asked));
+  async askAll<R extends ClientRequest>(
+    asked: Asked<R>,
+    parts: readonly number[] = this.#all,
+  ): Promise<readonly PartReply<R>[]> {
+    const responses: PartReply<R>[] = [];
+    for (let left = parts; left.length > 0;) {
+      const asking = this.#onePerWorker(left).map((part) => this.ask(part, asked));
+      responses.push(...(await Promise.all(asking)));
+      left = left.filter((part) => !responses.some((range) => hasPart(range, part)));
     }
+    return responses;
+  }
+
+  /** Of parts in order, the first that each worker has, as far as is known. */
+  #onePerWorker(parts: readonly number[]): number[] {
+    const chosen: number[] = [];
+    let last = -1;
+    for (const part of parts) {
+      if (part <= last) continue;
+      chosen.push(part);
+      last = this.#answers(part) ? this.range.last : (this.#lasts[part] as number);
+    }
+    return chosen;
   }
 
   #answers(part: number): boolean {
@@ -199,31 +227,12 @@ export class Workers {
 }
 
 /** @throws FailedRequest */
-function successful<R extends ClientRequest>({
-  reply,
-  first,
-  last,
-}: Omit<WorkerReply, "type">): PartReply<R> {
+function successful<R extends ClientRequest>(
+  part: number,
+  { reply, first, last }: Omit<WorkerReply, "type">,
+): PartReply<R> {
   if (reply.type === "errorReply") throw new FailedRequest(reply);
-  return { reply: reply as PartReply<R>["reply"], first, last };
-}
-
-/**
- * Covers the parts from 0 with the workers' ranges. `starts` has a part of each range that is
- * needed, and `next` is the first part that none covers.
- */
-function coverOf(responses: readonly Range[]): {
-  readonly starts: number[];
-  readonly next: number;
-} {
-  const starts: number[] = [];
-  let next = 0;
-  for (;;) {
-    const lasts = responses.filter((range) => hasPart(range, next)).map(({ last }) => last);
-    if (lasts.length === 0) return { starts, next };
-    starts.push(next);
-    next = Math.max(...lasts) + 1;
-  }
+  return { reply: reply as PartReply<R>["reply"], part, first, last };
 }
 
 /**

@@ -1,5 +1,5 @@
 /**
- * Merges the changes of several workers.
+ * Merges the changes of the workers that have the prefixes of a request.
  *
  * Their clocks differ, and the reply's clock is what all of them cover. So some keys may be newer
  * than that clock, and a later reply repeats them. The clock never covers a change that the reply
@@ -8,6 +8,7 @@
 import { formatDot, VersionVector } from "@vclock/clock";
 import type { ChangedKey, ChangesReply, ChangesRequest } from "@vclock/protocol";
 import { abridged, type GatheredReply } from "@vclock/protocol/internal";
+import { partsToFollow } from "../place.js";
 import type { Asked, PartReply, Workers } from "../workers.js";
 
 /**
@@ -32,10 +33,11 @@ async function gather(workers: Workers, asked: Following): Promise<ChangesReply>
   const { request } = asked;
   const { since, waitMs } = request;
   const waitUntilMs = performance.now() + waitMs;
-  const limit = Math.ceil(request.limit / workers.count);
+  const followed = partsToFollow(request, workers.range);
+  const limit = Math.ceil(request.limit / workers.count(followed));
   const atOnce = { ...asked, request: { ...request, limit, waitMs: 0 } };
   for (;;) {
-    const parts = await workers.askAll(atOnce);
+    const parts = await workers.askAll(atOnce, followed);
     const newest = parts.reduce((all, { reply }) => all.merge(reply.clock), VersionVector.empty);
     if (since === undefined) return join(workers.name, request, parts, newest);
     const leftMs = waitUntilMs - performance.now();
@@ -45,7 +47,7 @@ async function gather(workers: Workers, asked: Following): Promise<ChangesReply>
       // Asks again at the newest clock. Otherwise the client would get the newest changes
       // repeatedly, until the slowest worker has them.
       const level = { ...atOnce, request: { ...atOnce.request, session: newest } };
-      return join(workers.name, request, await workers.askAll(level));
+      return join(workers.name, request, await workers.askAll(level, followed));
     }
     if (leftMs <= 0) return join(workers.name, request, parts);
     await untilChange(workers, asked, parts, Math.min(leftMs, WAIT_MS_MAX));
@@ -61,9 +63,9 @@ async function untilChange(
 ): Promise<void> {
   const enough = new AbortController();
   const signal = AbortSignal.any([asked.signal, enough.signal]);
-  const waits = parts.map(async ({ first, reply }) => {
+  const waits = parts.map(async ({ part, reply }) => {
     const request = { ...asked.request, since: reply.next, waitMs };
-    if (isQuiet(await workers.ask(first, { ...asked, signal, request }))) throw new Error("quiet");
+    if (isQuiet(await workers.ask(part, { ...asked, signal, request }))) throw new Error("quiet");
   });
   // If all workers are quiet or fail, the next round of `gather` finds that out.
   await Promise.any(waits).catch(() => undefined);

@@ -24,7 +24,7 @@ export async function listTogether(
 
 /** How many keys to ask each worker for, so that all together are one page. */
 export function shareOf(limit: number, workers: Workers): number {
-  return Math.ceil(limit / workers.count);
+  return Math.ceil(limit / workers.count());
 }
 
 /**

@@ -1,5 +1,5 @@
 import { VersionVector } from "@vclock/clock";
-import type { ChangesRequest, KeysRequest, ReadRequest } from "@vclock/protocol";
+import { type ChangesRequest, type KeysRequest, partOf, type ReadRequest } from "@vclock/protocol";
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import { clockAt, eu, FakeSite, PARTS, type Write } from "../../../test/support/fake-site.js";
@@ -185,6 +185,28 @@ it("a reader that begins now is told nothing of the past", async () => {
   const reply = await changesTogether(site.asker, asking(request));
   const clock = clockAt(1);
   expect(reply).toMatchObject({ changes: [], next: clock, clock, unmerged: false });
+});
+
+it("a device gets the changes of its prefixes while a worker without them is down", async () => {
+  const site = new FakeSite([0, 1, 2, 3, 4, 5, 6, 7], () => 0.999);
+  const [prefix, other] = ["{a}", "{b}"];
+  const needed = new Set([prefix, other].map((each) => partOf(each, PARTS)));
+  site.workers = site.workers.filter(({ first }) => needed.has(first));
+  site.log.push({ key: "{a}1", isDelete: false }, { key: "{b}1", isDelete: false });
+  const request: ChangesRequest = {
+    type: "changes",
+    id: 1,
+    prefix,
+    device: { writer: "w", prefixes: [other] },
+    since: VersionVector.empty,
+    session: undefined,
+    limit: 4,
+    waitMs: 0,
+    timeoutMs: 1,
+  };
+  const { changes } = await changesTogether(site.asker, asking(request));
+  expect(site.workers).toHaveLength(2);
+  expect(changes.map((change) => change.key).toSorted()).toEqual(["{a}1", "{b}1"]);
 });
 
 function order(a: string, b: string): number {
