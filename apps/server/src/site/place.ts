@@ -20,7 +20,9 @@ export function placeOf(request: ClientRequest, range: PartRange): Place {
     case "keys":
       return placeOfParts(partsOfPrefixes([request.prefix], range), range);
     case "changes":
-      return hasAll(range) ? "here" : placeOfParts(partsToFollow(request, range), range);
+      if (hasAll(range)) return "here";
+      if (expectsAllReceipts(request, range)) return "several";
+      return placeOfParts(partsToFollow(request, range), range);
     case "read":
       return request.page === undefined
         ? placeOfKeys([request.key, ...(request.others ?? [])], range)
@@ -40,6 +42,11 @@ export function placeOf(request: ClientRequest, range: PartRange): Place {
  */
 export function partsToFollow(request: ChangesRequest, range: PartRange): number[] | undefined {
   return partsOfPrefixes(prefixesOf(request), range);
+}
+
+/** Whether a request is of a device that is wrong about the parts of its prefixes. */
+export function expectsAllReceipts(request: ChangesRequest, { patterns }: PartRange): boolean {
+  return patterns !== undefined && request.wantsReceipts === true && request.knowsPatterns !== true;
 }
 
 function partsOfPrefixes(prefixes: readonly string[], range: PartRange): number[] | undefined {

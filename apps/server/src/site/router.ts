@@ -7,9 +7,10 @@ import type { ClientHandle, Input, Reply, RequestInput } from "@vclock/replica";
 import type { PartRange, SiteInput } from "@vclock/replica/site";
 import { appliedIfLost, failure } from "../errors/failure.js";
 import type { Front, Loop } from "../incarnation/loop.js";
+import { withAllReceipts } from "./scatter-gather/all-receipts.js";
 import { changesTogether } from "./scatter-gather/changes-together.js";
 import { listTogether } from "./scatter-gather/pages.js";
-import { type Place, placeOf } from "./place.js";
+import { expectsAllReceipts, type Place, placeOf } from "./place.js";
 import { readTogether } from "./scatter-gather/read-together.js";
 import { type Asked, FailedRequest, type Workers } from "./workers.js";
 
@@ -134,7 +135,9 @@ export class Router implements Front {
     if (place !== "several") return (await workers.ask(place, asked)).reply;
     if (request.type === "read") return readTogether(workers, { ...asked, request });
     if (request.type === "keys") return listTogether(workers, { ...asked, request });
-    if (request.type === "changes") return changesTogether(workers, { ...asked, request });
-    throw new Error(`a ${request.type} cannot be put together`);
+    if (request.type !== "changes") throw new Error(`a ${request.type} cannot be put together`);
+    const reply = await changesTogether(workers, { ...asked, request });
+    if (!expectsAllReceipts(request, workers.range)) return reply;
+    return withAllReceipts(workers, { ...asked, request }, reply);
   }
 }

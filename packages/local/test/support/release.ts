@@ -14,7 +14,7 @@ export type Release = typeof index & typeof records & typeof text & typeof files
  * Call it in a test. The bundle is for browsers, so it needs the `ws://` address of an HTTP port.
  */
 export async function loadRelease(
-  name: "403efd15" | "c9607f31" | "456d6ca8" = "c9607f31",
+  name: "403efd15" | "c9607f31" | "456d6ca8" | "05a0193e" = "c9607f31",
 ): Promise<Release> {
   // Node 20 has no WebSocket, so this borrows the SDK's.
   const ofSdk = createRequire(new URL("../../../sdk/package.json", import.meta.url));

@@ -1,7 +1,7 @@
 /** Clusters with disks, and sites. Everything ends with the test. */
 import { cp, rm } from "node:fs/promises";
 import { join } from "node:path";
-import { initSite } from "@vclock/nats";
+import { type InitOptions, initSite } from "@vclock/nats";
 import { connect } from "@vclock/sdk";
 import { type RunningServer, type ServerOptions, startServer } from "@vclock/server";
 import { restoreData } from "@vclock/server/backup";
@@ -64,11 +64,14 @@ export async function startCluster(size = 1, more: Partial<ServerOptions> = {}) 
   };
 }
 
-/** Two workers share four parts. */
-export async function startSite(more: Partial<ServerOptions> = {}) {
+/** Two workers share the parts, by default four. */
+export async function startSite(
+  more: Partial<ServerOptions> = {},
+  init: Partial<InitOptions> = {},
+) {
   const nats = await NatsCluster.start();
   onTestFinished(() => nats.stop());
-  await initSite({ servers: nats.addresses, site: "eu", parts: 4, replicas: 1 });
+  await initSite({ servers: nats.addresses, site: "eu", parts: 4, replicas: 1, ...init });
   const ports = await freePorts(2);
   const start = (): Promise<RunningServer[]> =>
     Promise.all(
@@ -87,7 +90,8 @@ export async function startSite(more: Partial<ServerOptions> = {}) {
     await Promise.all(workers.map((worker) => worker.stop()));
     workers = await start();
   };
-  return { ports, httpPorts: () => workers.map(({ adminPort }) => adminPort), restart };
+  const httpPorts = () => workers.map(({ adminPort }) => adminPort);
+  return { ports, httpPorts, restart, stopWorker: async (at: number) => workers[at]?.stop() };
 }
 
 /** For `describe.each`: a cluster, and a site if NATS is installed. */

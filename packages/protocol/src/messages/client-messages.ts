@@ -248,6 +248,11 @@ export interface ChangesRequest {
   /** Whether the reply has all receipts of the device, changed or not. */
   readonly wantsReceipts?: boolean | undefined;
   /**
+   * With `wantsReceipts`, in a site with patterns: the device expects only the receipts in the
+   * parts of its prefixes (SPEC.md S-15).
+   */
+  readonly knowsPatterns?: boolean | undefined;
+  /**
    * Asks for a stream of replies, each of which continues the one before (SPEC.md R-24). The server
    * pauses while the device has not taken this many bytes. Only for servers with the capability
    * `streams`.

@@ -47,7 +47,13 @@ export const receipt: Kind<Receipt> = record<Receipt>("receipt", {
 
 /** The optional fields of a device's request for changes. */
 export const ofDevices: Record<
-  "bytesMax" | "known" | "wantsDigest" | "wantsReceipts" | "window" | "wantsCompression",
+  | "bytesMax"
+  | "known"
+  | "wantsDigest"
+  | "wantsReceipts"
+  | "window"
+  | "wantsCompression"
+  | "knowsPatterns",
   object
 > = {
   bytesMax: count,
@@ -56,6 +62,7 @@ export const ofDevices: Record<
   wantsReceipts: boolean,
   window: integer(1),
   wantsCompression: boolean,
+  knowsPatterns: boolean,
 };
 
 /** The optional fields of its reply. */

@@ -6,7 +6,7 @@
  * leaves out: an update based on it would replace a value that its writer has not seen.
  */
 import { formatDot, VersionVector } from "@vclock/clock";
-import type { ChangedKey, ChangesReply, ChangesRequest } from "@vclock/protocol";
+import type { ChangedKey, ChangesReply, ChangesRequest, Receipt } from "@vclock/protocol";
 import { abridged, type GatheredReply } from "@vclock/protocol/internal";
 import { partsToFollow } from "../place.js";
 import type { Asked, PartReply, Workers } from "../workers.js";
@@ -109,8 +109,6 @@ function forDevice(
   replies: readonly ChangesReply[],
   changes: readonly ChangedKey[],
 ): Pick<ChangesReply, "receipts" | "timeMs" | "merged"> {
-  const found = replies.flatMap((reply) => reply.receipts ?? []);
-  const receipts = [...new Map(found.map((each) => [formatDot(each.dot), each])).values()];
   const times = replies.flatMap(({ timeMs }) => timeMs ?? []);
   const kept = new Set(changes);
   const merged = replies.flatMap((reply) => {
@@ -118,10 +116,16 @@ function forDevice(
     return reply.merged?.filter(([key]) => keys.has(key)) ?? [];
   });
   return {
-    receipts,
+    receipts: receiptsIn(replies),
     timeMs: times.length === replies.length ? Math.min(...times) : undefined,
     merged: merged.length > 0 ? merged : undefined,
   };
+}
+
+/** Each receipt once. */
+export function receiptsIn(replies: readonly ChangesReply[]): Receipt[] {
+  const found = replies.flatMap((reply) => reply.receipts ?? []);
+  return [...new Map(found.map((each) => [formatDot(each.dot), each])).values()];
 }
 
 /** Whether a change is left to a later reply, because another worker has not reached it yet. */

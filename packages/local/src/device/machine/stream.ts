@@ -77,8 +77,9 @@ export class Stream {
     this.#window = isStream ? new Window(this.#toldWindow, core.nowMs, windowShare) : undefined;
     const owedAtMs = (): number =>
       this.#answers.length > 0 ? Infinity : Math.max(this.#activeAtMs, this.opened.nowMs + waitMs);
+    const knowsPatterns = connection.parts.patterns && request.wantsReceipts;
     this.#id = connector.ask<ChangesReply>(
-      { ...request, window: this.#window?.bytes },
+      { ...request, window: this.#window?.bytes, knowsPatterns },
       {
         replies: ["changesReply"],
         waitMs,

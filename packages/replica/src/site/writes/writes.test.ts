@@ -7,6 +7,7 @@ import type { ClientRequest } from "@vclock/protocol";
 import { describe, expect, it } from "vitest";
 import { groupOf, updateOf } from "../../../test/support/changes.js";
 import { keyIn, Sites } from "../../../test/support/sites.js";
+import { TestDisk } from "../../../test/support/test-disk.js";
 import { inspectContainer } from "../../inspect.js";
 
 function started(): Sites {
@@ -235,4 +236,20 @@ it("a worker whose disk is full rejects updates, and applies what others write (
   expect(sites.values("e1", key)).toEqual(["e"]);
   sites.pass(2_000);
   sites.ask("e1", updateOf(key, "f"), "writeReply");
+});
+
+it.each([
+  [undefined, "too-many-siblings"],
+  [["users/*/"], "unavailable"],
+])("with the patterns %j, a push after 64 unhandled receipts fails as %s", (patterns, code) => {
+  const sites = new Sites({ eu: ["e1"] });
+  sites.crash("e1");
+  sites.worker("e1").disk = new TestDisk();
+  sites.start("e1", { parts: { ...sites.worker("e1").parts, patterns } });
+  const pushOf = (number: number): ClientRequest => {
+    const writer = { id: "bob", number, isRepeat: false, handled: CausalContext.empty };
+    return { ...updateOf("users/bob/k", "v"), writer: { ...writer, agesMs: [0] } };
+  };
+  for (let number = 1; number <= 64; number++) sites.ask("e1", pushOf(number), "writeReply");
+  expect(sites.ask("e1", pushOf(65), "errorReply")).toMatchObject({ code, applied: "no" });
 });

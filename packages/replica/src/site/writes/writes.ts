@@ -249,7 +249,7 @@ export class SiteWrites implements Publisher {
     const key = receiptKeyIn(writer.id, part, site.parts.count);
     const decided =
       this.#faultOfParts(request) ?? decide(this.#core, key, request, writer, authorOf(waiting));
-    if ("code" in decided) this.#table.fail(waiting, { applied: "no", ...decided });
+    if ("code" in decided) this.#table.fail(waiting, this.#refusalOf(decided));
     else if ("receipt" in decided && decided.isIn(state.durable.clock))
       this.#confirm(waiting, repeated(this.#core, request, decided.receipt));
     else if ("receipt" in decided || this.batcher.inFlight.updatesOf(key) > 0)
@@ -259,6 +259,15 @@ export class SiteWrites implements Publisher {
       return { ...decided, entryId: `receipt ${name} ${part} ${writer.number}` };
     }
     return undefined;
+  }
+
+  /**
+   * A device that knows no patterns names the wrong receipts as handled, until its next pull. If
+   * too many pile up, it must wait for that pull. At `too-many-siblings`, it would drop its change.
+   */
+  #refusalOf(excess: Excess): Failure {
+    const waits = excess.code === "too-many-siblings" && this.#core.site.parts.patterns;
+    return { applied: "no", ...excess, ...(waits && { code: "unavailable" }) };
   }
 
   /** @returns `crowded` if it has to wait until the updates in flight of a key have come back */
