@@ -103,6 +103,11 @@ export interface LocalStatus {
   /** Only during a long download, such as the first sync. Reads show it when it is complete. */
   readonly progress?: Progress | undefined;
   /**
+   * The prefixes, spaces included, that get no changes because their worker of a site is down. It
+   * is absent if there are none. The app can still read and edit what the copy has of them.
+   */
+  readonly unreachable?: readonly string[] | undefined;
+  /**
    * The name that the servers have given the user, such as `app:ann`, as in `$author` and in the
    * members of a space. It is absent until the copy has connected once, and then known offline too.
    */

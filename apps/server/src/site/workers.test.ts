@@ -71,6 +71,22 @@ it("says that nothing was applied if no worker has the part in time", async () =
   await expect(failed).rejects.toMatchObject({ reply: { code: "unavailable", applied: "no" } });
 });
 
+it("tells a device soon of a missing worker, however long its watch may wait", async () => {
+  const site = new FakeSite([0]);
+  let nowMs = 0;
+  const now = vi.spyOn(performance, "now").mockImplementation(() => nowMs);
+  onTestFinished(() => now.mockRestore());
+  site.between = () => {
+    nowMs += 1_000;
+    throw Object.assign(new Error("no worker"), { applied: "no" });
+  };
+  const terms = { id: 7, since: undefined, session: undefined, limit: 1, timeoutMs: 34_000 };
+  const device = { writer: "w", prefixes: [] };
+  const watch = { type: "changes", prefix: "a/", device, waitMs: 24_000, ...terms } as const;
+  await expect(site.asker.ask(3, asking(watch, 34_000))).rejects.toBeInstanceOf(FailedRequest);
+  expect(nowMs).toBe(3_000);
+});
+
 it("stops when its client leaves", async () => {
   const site = new FakeSite([0]);
   site.workers = [];

@@ -81,6 +81,11 @@ const AGAIN_MS = 50;
  */
 const SILENCE_MS = 2_000;
 /**
+ * How long a device's request for changes is repeated. It can follow its other prefixes without the
+ * missing worker, but only once it has got the error (SPEC.md D-21).
+ */
+const DEVICE_AGAIN_MS = 2_000;
+/**
  * Added to a request's timeout for the reply to travel. It must fit into the extra half second that
  * clients wait.
  */
@@ -126,7 +131,9 @@ export class Workers {
   /** Asks a worker that has a part. @throws FailedRequest */
   async ask<R extends ClientRequest>(part: number, asked: Asked<R>): Promise<PartReply<R>> {
     const { askOwn } = this.#parts;
-    const { signal, at, untilMs, user, storageBytes } = asked;
+    const { signal, at, user, storageBytes } = asked;
+    const isOfDevice = asked.request.type === "changes" && asked.request.device !== undefined;
+    let { untilMs } = asked;
     for (;;) {
       const request = withTimeLeft(asked.request, Math.ceil(asked.untilMs - performance.now()));
       if (this.#answers(part)) {
@@ -142,6 +149,7 @@ export class Workers {
         if (error instanceof FailedRequest) throw error;
         const applied = appliedOf(error);
         const mayRepeat = applied === "no" || (applied === "unknown" && !isWrite(request));
+        if (isOfDevice) untilMs = Math.min(untilMs, performance.now() + DEVICE_AGAIN_MS);
         if (!mayRepeat || performance.now() >= untilMs) throw this.#failure(request, error);
       }
       await sleep(AGAIN_MS, undefined, { signal });

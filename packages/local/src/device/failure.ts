@@ -20,6 +20,11 @@ export function isFinal({ code }: Failure): boolean {
   return FINAL_CODES.has(code);
 }
 
+/** Whether the request needs a worker of a site that does not answer. */
+export function needsOtherWorker({ detail }: Failure): boolean {
+  return detail === "part-unavailable";
+}
+
 /** @throws what is not a fault of the servers, the network or the storage, but a bug */
 export function failureOf(error: unknown): Failure {
   if (!(error instanceof VclockError)) throw error;

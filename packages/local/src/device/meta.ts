@@ -22,6 +22,8 @@ export interface Meta {
   readonly refused: readonly Refused[];
   /** The prefixes that the cut has. Rows of other prefixes may be out of date. */
   readonly copied: readonly string[];
+  /** The list of `paused.ts`. Earlier releases keep the field as it is. */
+  readonly paused?: readonly Paused[] | undefined;
 
   /** The clock of the cut. */
   readonly clock: VersionVector;
@@ -192,6 +194,12 @@ export interface Refused {
   readonly atMs: number;
   /** Whether its data was removed. */
   readonly isRevoked?: boolean | undefined;
+}
+
+/** A prefix that the copy has whole, but at the clock of an earlier cut. */
+export interface Paused {
+  readonly prefix: string;
+  readonly clock: Readonly<Record<string, number>>;
 }
 
 /** A move to servers that lack some dots of the cut, and may issue them again. */

@@ -2,11 +2,12 @@
 import { DEVICE_PREFIXES_MAX, isWithin } from "@vclock/protocol/internal";
 import { type Meta, type Refused, listWantedPrefixes, union } from "./meta.js";
 import { rejectUnsent, settle } from "./outbox/outcome.js";
+import { isPaused, prunePaused } from "./paused.js";
 import type { StateChanges, Failure } from "./state.js";
 
 /**
  * - `loading`: the copy does not have all of it yet.
- * - `current`: the copy has it, and follows its changes.
+ * - `current`: the copy has it, and follows its changes whenever it can reach them.
  * - `denied`: the user may not read it.
  * - `too-large`: it does not fit into a copy. The device tries again after a day.
  */
@@ -18,9 +19,10 @@ const DAY_MS = 86_400_000;
 /** Tabs can end without notice. So a prefix is dropped when none has had it open for this long. */
 const LEASE_MS = 7 * DAY_MS;
 
-export function classifyPrefix({ refused, copied }: Meta, prefix: string): PrefixState {
-  const state = refused.find((each) => each.prefix === prefix)?.state;
-  return state ?? (copied.includes(prefix) ? "current" : "loading");
+export function classifyPrefix(meta: Meta, prefix: string): PrefixState {
+  const state = meta.refused.find((each) => each.prefix === prefix)?.state;
+  if (state !== undefined) return state;
+  return meta.copied.includes(prefix) || isPaused(meta, prefix) ? "current" : "loading";
 }
 
 /** Why one of these prefixes is set aside. */
@@ -108,12 +110,13 @@ export function refuse(delta: StateChanges, refusal: Refused): void {
     refused: [...refused.filter((each) => each !== earlier), refusal],
     copied: copied.filter((each) => each !== prefix),
   });
+  prunePaused(delta);
   settle(delta);
 }
 
 /** Removes the data of a prefix that was denied to a signed-in user. */
 export function revoke(delta: StateChanges, prefix: string, error: Failure, wallMs: number): void {
-  const wasCopied = delta.meta.copied.includes(prefix);
+  const wasCopied = classifyPrefix(delta.meta, prefix) === "current";
   const denied = { prefix, state: "denied", atMs: wallMs } as const;
   refuse(delta, denied);
   const allowed = listReadablePrefixes(delta.meta);
@@ -146,6 +149,7 @@ function want(
     copied: delta.meta.copied.filter((prefix) => wanted.includes(prefix)),
     refused: delta.meta.refused.filter(({ prefix }) => wanted.includes(prefix)),
   });
+  prunePaused(delta);
   const isDropped = (key: string): boolean => isWithin(dropped, key) && !isWithin(wanted, key);
   delta.rules.beforeUnfollow(delta, isDropped);
   removeData(delta, dropped, isDropped);

@@ -72,8 +72,8 @@ export async function askToJoin(
 }
 
 /**
- * Waits like `synced`. But other changes can be stuck for days, as at the quota. Then it waits only
- * for a condition.
+ * Waits like `synced`. But other changes can be stuck for days, as at the quota, and another space
+ * can wait for its worker. Then it waits only for a condition.
  */
 export async function sync(
   { foundation, local }: SpaceParts,
@@ -84,8 +84,9 @@ export async function sync(
   let cancelPoll: (() => void) | undefined;
   const check = (): void => {
     cancelPoll?.();
-    const { online, error, pending } = local.status;
-    if (wait.signal.aborted || !online || error === undefined || pending === 0) return;
+    const { online, error, pending, unreachable } = local.status;
+    const isStuck = unreachable !== undefined || (error !== undefined && pending > 0);
+    if (wait.signal.aborted || !online || !isStuck) return;
     if (isEnough()) wait.abort();
     else cancelPoll = foundation.after(POLL_MS, check);
   };

@@ -9,6 +9,7 @@ import type { SyncStatus } from "../device/network/io.js";
 import { findFirstHold } from "../device/outbox/holds.js";
 import type { Meta } from "../device/meta.js";
 import { ANONYMOUS } from "../device/owner.js";
+import { listPaused } from "../device/paused.js";
 import { explainSetAside, type PrefixState, classifyPrefix } from "../device/prefixes.js";
 import { type Failure, type Row, type State, StateChanges } from "../device/state.js";
 import { rejectedChange } from "../query/set-aside.js";
@@ -90,6 +91,9 @@ export class Monitor {
       );
     const { user = ANONYMOUS } = meta.owner;
     const unsaved = findUnsaved(new StateChanges(state), this.tabWork);
+    // A paused prefix still waits after its worker is back, until it is compared.
+    const waiting = new Set([...(syncStatus.unreachable ?? []), ...listPaused(meta)]);
+    const unreachable = prefixes.filter((prefix) => waiting.has(prefix));
     const status = {
       online,
       error,
@@ -98,6 +102,7 @@ export class Monitor {
       syncedAt,
       ...(unsaved && { unsaved }),
       ...(progress && { progress }),
+      ...(unreachable.length > 0 && { unreachable }),
       ...(user !== ANONYMOUS && { user }),
     };
     if (isSame && isEqual(status, this.status)) return;

@@ -257,7 +257,9 @@ class Provider implements DocProvider {
   get #isCurrent(): boolean {
     const { status, prefixes } = this.#local;
     const isCopied = ([prefix, state]: readonly [string, string]): boolean =>
-      state === "current" && this.#prefix.startsWith(prefix);
+      state === "current" &&
+      !status.unreachable?.includes(prefix) &&
+      this.#prefix.startsWith(prefix);
     return status.online && this.#feed.isCurrent && [...prefixes].some(isCopied);
   }
 

@@ -19,6 +19,7 @@ import {
   Uploads,
 } from "@vclock/protocol/internal";
 import { FORBIDDEN } from "./history.js";
+import { type Outages, partUnavailable } from "./outages.js";
 import { frameOf } from "./reply-frames.js";
 import type { Take } from "./servers.js";
 import { Streams } from "./streams.js";
@@ -26,6 +27,8 @@ import { checkTimes } from "./time/check.js";
 import type { World } from "./world.js";
 
 export const ANONYMOUS = "anonymous";
+/** How long a worker tries to reach another. */
+const GIVE_UP_MS = 2_000;
 
 export function tokenOf(user: string): string {
   return `e30.${btoa(JSON.stringify({ sub: user }))}.c2ln`;
@@ -54,6 +57,7 @@ export class Edge {
   readonly older: Set<string> = new Set();
   /** Whether a write rule denies a request. */
   breaksRule: (user: string, request: ClientRequest) => boolean = () => false;
+  outages: Outages | undefined;
   readonly #world: World;
   readonly #uploads = new Map<string, Uploads>();
 
@@ -113,12 +117,24 @@ export class Edge {
         answer(denial(name, asked.id));
         return () => {};
       }
+      const { outages } = this;
+      if (outages?.needsDownWorker(user, asked)) {
+        history.count("part unavailable");
+        const waitMs = Math.min("timeoutMs" in asked ? asked.timeoutMs : 0, GIVE_UP_MS);
+        return this.#world.after(waitMs, () => answer(partUnavailable(name, asked.id, "no")));
+      }
+      outages?.arrived(user, asked);
       const named = withPrivateWriter(user, canary.request?.(asked, this.#world) ?? asked);
       const request = isOlder ? withoutBatches(named) : named;
       let cancel = (): void => {};
       const answered: Take = (reply, isStanding) => {
         if (!isStanding) watches.delete(cancel);
-        if (isWrite(asked) || this.#allows(user, asked)) return answer(reply, isStanding);
+        if (outages?.needsDownWorker(user, asked)) {
+          cancel();
+          return answer(partUnavailable(name, asked.id, "unknown"));
+        }
+        if (isWrite(asked) || this.#allows(user, asked))
+          return answer(outages?.routed(user, asked, reply) ?? reply, isStanding);
         cancel();
         answer(denial(name, asked.id));
       };

@@ -15,6 +15,7 @@ export async function finish(world: World, edge: Edge, devices: readonly Device[
   const { servers, history } = world;
   world.isRough = false;
   servers.repair();
+  edge.outages?.down.clear();
   for (const device of devices) {
     [device.link.state, device.token] = ["up", tokenOf(device.user)];
     for (const tab of device.tabs) {

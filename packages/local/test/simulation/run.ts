@@ -8,6 +8,7 @@ import { Cluster } from "./cluster.js";
 import { Device } from "./device.js";
 import { Edge, tokenOf } from "./edge.js";
 import { finish, writeOther } from "./finish.js";
+import { Outages, PATTERNS } from "./outages.js";
 import { SCENES } from "./scenes.js";
 import { Sites } from "./sites.js";
 import { World } from "./world.js";
@@ -41,10 +42,16 @@ export async function simulateDevices(
   const random = new Random(BigInt(seed));
   const drawn = Object.entries(FAULTS).filter(([, chance]) => random.chance(chance));
   const faults = new Set([...drawn.map(([name]) => name), ...(canary.needs ?? [])]);
-  const servers = random.chance(0.3) ? new Sites(random) : new Cluster(random, faults.has("disks"));
+  // Only the runs that ask for it have this fault.
+  const patterns = faults.has("outages") ? PATTERNS : undefined;
+  const isSite = random.chance(0.3) || patterns !== undefined;
+  const servers = isSite
+    ? new Sites(random, undefined, patterns)
+    : new Cluster(random, faults.has("disks"));
   const world = new World(random, servers, canary);
   const { history } = world;
   const edge = new Edge(world);
+  if (patterns !== undefined) edge.outages = new Outages();
   for (const [at, name] of servers.names.entries())
     if (seed % 3 === 0 && at % 2 === 0) edge.older.add(name);
   history.count(servers instanceof Sites ? "sites" : "cluster");
@@ -130,6 +137,7 @@ async function disturb(world: World, edge: Edge, device: Device, faults: Faults)
       faults.has("damage") && 6,
       () => device.damage(faults.has("disasters") || faults.has("disks")),
     ],
+    [faults.has("outages") && 12, () => toggleOutage(world, edge, user)],
     [has("disasters", 3), () => servers.backUp()],
     [has("disasters", 2), () => disaster(world)],
     [has("jumps", 3), () => (device.aheadMs += random.pick([-30, -2, 2, 30]) * HOUR_MS + 1)],
@@ -138,6 +146,13 @@ async function disturb(world: World, edge: Edge, device: Device, faults: Faults)
   await choices.find(([weight]) => (dice -= weight || 0) < 0)?.[1]();
   // A device keeps no versions of a prefix that it drops, so it cannot bring them back.
   if (device.wasDenied || faults.has("follows")) forfeitB();
+}
+
+async function toggleOutage(world: World, { outages }: Edge, user: string): Promise<void> {
+  const { random } = world;
+  if (!outages?.down.delete(user)) outages?.down.set(user, random.pick(["a/", "b/", "b/"]));
+  // The device takes some seconds to notice.
+  await world.run(random.pick([0, 4_000, 8_000]));
 }
 
 function disaster({ servers, random, history }: World): void {

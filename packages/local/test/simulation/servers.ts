@@ -3,7 +3,7 @@ import type { ClientReply, ClientRequest, ServerHello } from "@vclock/protocol";
 import type { Random, Setup } from "@vclock/simulation";
 import { drawSwarm } from "@vclock/simulation/internal";
 
-export type Identity = Pick<ServerHello, "name" | "node" | "run" | "parts">;
+export type Identity = Pick<ServerHello, "name" | "node" | "run" | "parts" | "patterns">;
 
 /** `restore` is `vc restore`, after which servers take new ids. After `rollback`, they do not. */
 export type Disaster = "restore" | "rollback";

@@ -19,9 +19,13 @@ export class Sites extends Servers {
   #era = 0;
   #backup: { disks: Worker["disk"][]; ends: number[][] } | undefined;
 
-  constructor(random: Random, storageBytes?: number) {
+  constructor(
+    random: Random,
+    storageBytes?: number,
+    readonly patterns?: readonly string[],
+  ) {
     super(random, storageBytes);
-    const [sites, parts] = [random.pick([1, 1, 2]), random.pick([1, 4])];
+    const [sites, parts] = [random.pick([1, 1, 2]), patterns ? 4 : random.pick([1, 4])];
     this.#sites = this.#create({
       ...drawSetup(random),
       sites,
@@ -41,9 +45,10 @@ export class Sites extends Servers {
   identity(name: string): Identity | undefined {
     const worker = this.#sites.workers.get(name);
     const node = worker && this.#sites.logs[worker.site]?.site;
+    const { patterns } = this;
     return (
       worker?.process &&
-      node && { name, node, run: `${worker.run}.${this.#era}`, parts: worker.parts }
+      node && { name, node, run: `${worker.run}.${this.#era}`, parts: worker.parts, patterns }
     );
   }
 
@@ -139,7 +144,8 @@ export class Sites extends Servers {
   #create(setup: SimulatedSites["setup"]): SimulatedSites {
     const open: typeof SITE_REPLICA.open = (config, store) => {
       const countsUsage = this.storageBytes !== undefined;
-      const replica = SITE_REPLICA.open({ ...config, countsUsage }, store);
+      const parts = { ...config.parts, patterns: this.patterns };
+      const replica = SITE_REPLICA.open({ ...config, parts, countsUsage }, store);
       return {
         step: (nowMs, inputs) => this.intercept(replica.step(nowMs, inputs)),
         status: (nowMs) => replica.status(nowMs),

@@ -262,6 +262,7 @@ export class Tab {
       history.hasLoss = true;
     }
     this.#resets = meta.resets;
+    if (meta.paused?.length) history.count("paused prefix");
     const view = this.#viewOf(
       Array.from(rows, ([key]) => key).filter((key) => isWithin(engine.prefixes, key)),
     );

@@ -9,6 +9,7 @@ import { listActivePrefixes, timeOf } from "../meta.js";
 import { noticeRestore, type RestoreEvidence } from "../outbox/restore.js";
 import { edit } from "../outbox/edit.js";
 import { confirm, settle } from "../outbox/outcome.js";
+import { listLeftOut, pause } from "../paused.js";
 import { endLeases } from "../prefixes.js";
 import type { Row, StoredVersion, StateChanges } from "../state.js";
 import { correctTime, type Reading } from "../time.js";
@@ -33,8 +34,8 @@ export interface InstallOptions extends Omit<RestoreEvidence, "number"> {
 }
 
 /**
- * @returns `stale` if another step has changed the cut meanwhile; `unfit` if the new cut goes back.
- *   Both change nothing.
+ * @returns `stale` if another step has changed the cut meanwhile; `unfit` if the new cut goes back,
+ *   or must wait for a paused prefix (D-21). Both change nothing.
  */
 export function install(
   delta: StateChanges,
@@ -55,6 +56,10 @@ export function install(
   // A push that was acknowledged meanwhile would look lost.
   if (isReset && !before.confirmed.equals(pull.confirmed)) return "stale";
   if (goesBack && !options.mayReset) return "unfit";
+  const leftOut = options.parts.count > 1 ? listLeftOut(before, pull.prefixes) : [];
+  // What the servers have lost, or a copy of this storage has sent, shows only in all prefixes.
+  const isDoubtful = isReset || pull.isMoved || isRestoredWithChanges(delta, pull);
+  if (isDoubtful && leftOut.length > 0) return "unfit";
 
   if (isReset) {
     // If one node was rolled back, the others may have been too, and have caught up since.
@@ -71,6 +76,7 @@ export function install(
   });
   if (pull.isCheck) delta.setMeta({ isUnchecked: undefined });
   const replaced = installRows(delta, pull);
+  pause(delta, before, leftOut);
   const sent = delta.sent().filter(({ isCopied }) => !isCopied);
   takeReceipts(delta, pull, options, nowMs);
   const shouldResend = isReset && options.resends;
@@ -85,6 +91,10 @@ export function install(
   if (options.reading !== undefined) correctTime(delta, options.reading);
   endLeases(delta, before.syncedAtMs ?? 0);
   return "done";
+}
+
+function isRestoredWithChanges({ meta, base }: StateChanges, { receipts }: Pull): boolean {
+  return base.pendingCount > 0 && [...receipts.values()].some(({ number }) => number > meta.push);
 }
 
 /**

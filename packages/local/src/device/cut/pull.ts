@@ -15,6 +15,7 @@ import type {
 } from "@vclock/protocol";
 import { isWithin } from "@vclock/protocol/internal";
 import { type Meta, sessionOf, union } from "../meta.js";
+import { pausedAt } from "../paused.js";
 import type { Source } from "../state.js";
 import { dotsOf } from "../view.js";
 import { Listing } from "./listing.js";
@@ -62,6 +63,8 @@ export class Pull {
   /** The prefixes that are complete up to `since`. */
   #followed: readonly string[];
   #listing: Listing | undefined;
+  /** The listing of the prefixes that the cut lacks. */
+  readonly #added: Listing | undefined;
   #session: VersionVector;
   /** The listing during which a newer cut was last required. */
   #overtaken: Listing | undefined;
@@ -86,7 +89,9 @@ export class Pull {
     this.#mustCompare = this.isCheck && this.#followed.length > 0;
     const added = prefixes.filter((prefix) => !meta.copied.includes(prefix));
     this.beginsWithData = added.some((prefix) => source.state.hasVersions(prefix));
-    if (added.length > 0) this.#listing = new Listing(added, this.beginsWithData);
+    const known = this.beginsWithData ? pausedAt(meta, added) : undefined;
+    if (added.length > 0) this.#added = new Listing(added, this.beginsWithData, known);
+    this.#listing = this.#added;
   }
 
   get prefixes(): readonly string[] {
@@ -294,7 +299,7 @@ export class Pull {
    * one that it has compared.
    */
   #confirmsCut(listing: Listing): boolean {
-    if (listing.known === undefined || !listing.isSame) return false;
+    if (listing === this.#added || !listing.isSame) return false;
     if (listing === this.#overtaken || this.isMoved || this.#mustCompare) return false;
     return [...this.receipts.values()].every(({ dot }) => this.since.covers(dot));
   }

@@ -5,6 +5,7 @@
  * @see SPEC.md D-9
  */
 import type { ChangesReply, ChangesRequest } from "@vclock/protocol";
+import { needsOtherWorker } from "../failure.js";
 import { listActivePrefixes, sessionOf, listWantedPrefixes } from "../meta.js";
 import { allow, isWorthRetrying, refuse, revoke } from "../prefixes.js";
 import type { StateChanges, Failure } from "../state.js";
@@ -16,6 +17,8 @@ import { type Connector, type Request, SIGNED_OUT } from "../network/connector.j
 const RETRY_MS = 600_000;
 /** A server may not have heard of a new member yet. The pause for a scope doubles from here. */
 const SCOPE_RETRY_MS = 1_000;
+/** The pause before it asks again about a denied prefix whose worker is down. */
+const WORKER_RETRY_MS = 60_000;
 
 /**
  * Its states, and the fields that show them:
@@ -101,6 +104,7 @@ export class Access {
       { ...probe(meta.writer, group), session },
       {
         replies: ["changesReply"],
+        isProbe: true,
         done: (answer) => this.#answered(group, answer),
       },
     );
@@ -115,7 +119,14 @@ export class Access {
     this.#isBusy = false;
     const half = Math.floor(group.length / 2);
     if (isDenied) this.#groups.splice(0, 1, group.slice(0, half), group.slice(half));
+    else if (answer.type === "error" && needsOtherWorker(answer.failure)) this.#postpone();
     else if (answer.type === "error") this.#backoff.fail();
+  }
+
+  /** The group must not hold up the other prefixes. If a pull is denied, it is checked again. */
+  #postpone(): void {
+    this.#groups.shift();
+    this.#retryAtMs = Math.min(this.#retryAtMs, this.#core.nowMs + WORKER_RETRY_MS);
   }
 
   /**

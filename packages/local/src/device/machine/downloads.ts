@@ -8,6 +8,7 @@
  * @see SPEC.md D-20
  */
 import { Pull } from "../cut/pull.js";
+import { needsOtherWorker } from "../failure.js";
 import { timeOf } from "../meta.js";
 import type { Connection } from "../network/connection.js";
 import type { Connector } from "../network/connector.js";
@@ -17,6 +18,7 @@ import { refuse } from "../prefixes.js";
 import type { Failure } from "../state.js";
 import type { Access } from "./access.js";
 import { PAGE_BYTES_MAX, type PageAnswer, Pages } from "./pages.js";
+import type { Reach } from "./reach.js";
 
 /**
  * Each download costs a few round trips and a rewrite of the storage, but a reload loses a whole
@@ -45,6 +47,7 @@ export class Downloads {
   readonly #core: Core;
   readonly #connector: Connector;
   readonly #access: Access;
+  readonly #reach: Reach;
   readonly #sizer = new MessageSizer(PAGE_BYTES_MAX, USUAL_PAGE_BYTES_MAX);
   readonly #backoff: Backoff;
   /** Only the first one runs. */
@@ -52,10 +55,11 @@ export class Downloads {
   /** The prefixes that the app has read, the latest first. */
   #preferred: readonly string[] = [];
 
-  constructor(core: Core, connector: Connector, access: Access) {
+  constructor(core: Core, connector: Connector, access: Access, reach: Reach) {
     this.#core = core;
     this.#connector = connector;
     this.#access = access;
+    this.#reach = reach;
     this.#backoff = new Backoff(core);
   }
 
@@ -174,6 +178,7 @@ export class Downloads {
 
   #failed(download: Download, failure: Failure): void {
     this.#backoff.fail();
+    if (needsOtherWorker(failure)) this.#reach.suspect(download.pull.prefixes);
     if (failure.detail === "no-permission") this.#access.suspect(download.pull.prefixes);
     // The server lacks what an earlier one has listed. If it also lacks a part of the cut, the
     // puller finds that out by itself.

@@ -14,12 +14,14 @@ import { Connector, SIGNED_OUT } from "../network/connector.js";
 import { OwnerGuard } from "../network/owner-guard.js";
 import { Puller } from "./puller.js";
 import { Pusher } from "./pusher.js";
+import { Reach } from "./reach.js";
 import { Waits } from "./waits.js";
 
 export class Machine {
   readonly #core: Core;
   readonly #connector: Connector;
   readonly #access: Access;
+  readonly #reach: Reach;
   readonly #puller: Puller;
   readonly #pusher: Pusher;
   readonly #waits: Waits;
@@ -30,9 +32,12 @@ export class Machine {
     this.#core = core;
     this.#connector = connector;
     this.#access = new Access(core, connector);
-    this.#puller = new Puller(core, connector, this.#access);
+    this.#reach = new Reach(core, connector, () => {
+      for (const part of [this.#puller, this.#pusher, this.#waits]) part.retry();
+    });
+    this.#puller = new Puller(core, connector, this.#access, this.#reach);
     this.#pusher = new Pusher(core, connector, this.#puller);
-    this.#waits = new Waits(core, connector, this.#access, this.#puller);
+    this.#waits = new Waits(core, connector, this.#access, this.#reach, this.#puller);
   }
 
   step(now: Now, input: Input): Effects {
@@ -41,6 +46,7 @@ export class Machine {
     this.#take(input);
     this.#connector.advance();
     this.#access.advance();
+    this.#reach.advance();
     this.#waits.advance(this.#pusher.error === SIGNED_OUT && !this.#connector.isSignedIn);
     this.#puller.advance();
     if (this.#waits.allowsPush) this.#pusher.advance(input.type === "editing");
@@ -83,6 +89,7 @@ export class Machine {
   #retry(): void {
     for (const part of [this.#connector, this.#access, this.#puller, this.#pusher, this.#waits])
       part.retry();
+    this.#reach.retry();
   }
 
   #syncStatus(): SyncStatus {
@@ -90,6 +97,13 @@ export class Machine {
     const parts = [this.#connector, this.#puller, this.#pusher, this.#waits, this.#access];
     const error = this.#core.storeError ?? parts.find((part) => part.error)?.error;
     const { hasOlderServer } = this.#connector;
-    return { online, error, progress, ...(hasOlderServer && { hasOlderServer }) };
+    const { unreachable } = this.#reach;
+    return {
+      online,
+      error,
+      progress,
+      ...(unreachable.length > 0 && { unreachable: [...unreachable].sort() }),
+      ...(hasOlderServer && { hasOlderServer }),
+    };
   }
 }

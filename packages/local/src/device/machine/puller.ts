@@ -9,7 +9,9 @@ import type { ChangesReply } from "@vclock/protocol";
 import { FEW_PREFIXES_MAX, partOfKey, partOfPrefix, prefixesOf } from "@vclock/protocol/internal";
 import { install } from "../cut/install.js";
 import { Pull, type PullRequest } from "../cut/pull.js";
+import { needsOtherWorker } from "../failure.js";
 import { listActivePrefixes, sessionOf, timeOf, type Witness } from "../meta.js";
+import { listLeftOut, listPaused } from "../paused.js";
 import { refuse } from "../prefixes.js";
 import type { Failure } from "../state.js";
 import { isSteady } from "../timeline.js";
@@ -21,6 +23,7 @@ import type { Connector } from "../network/connector.js";
 import { MessageSizer } from "../network/message-sizer.js";
 import { Downloads } from "./downloads.js";
 import { PAGE_BYTES_MAX, type PageAnswer, Pages } from "./pages.js";
+import type { Reach } from "./reach.js";
 import { Stream } from "./stream.js";
 import { isLive, isOtherCluster, type Survey, survey } from "./survey.js";
 import { Timekeeper } from "./timekeeper.js";
@@ -66,12 +69,13 @@ interface Sent {
 /**
  * Its states, and the fields that show them:
  *
- * - **Waiting:** there is no connection, `Access` is checking a prefix, or `#backoff` runs. A pull
- *   that has begun is kept, and continues at the next server.
+ * - **Waiting:** there is no connection, `Access` or `Reach` is checking prefixes, or `#backoff`
+ *   runs. A pull that has begun is kept, and continues at the next server.
  * - **Watching:** the cut is current, and `#watch` waits for changes. Its reply begins a pull.
  * - **Fetching:** `#pull` is incomplete, and `#pages` brings its next page. A pull also begins for
- *   a download that is ready, for a confirmed push that the cut lacks, and to _greet_: to ask for
- *   the device's receipts, on each new connection and after `want`.
+ *   a download that is ready, for a paused prefix that can be reached again, for a confirmed push
+ *   that the cut lacks, and to _greet_: to ask for the device's receipts, on each new connection
+ *   and after `want`.
  * - **Surveying:** `#doubt` is set, because the server lacks a part of the session. The device asks
  *   what a majority has. Then it fetches again, or leaves servers that seem to be another cluster.
  * - **Installing:** `#pull` is complete, and is being stored. Then the puller watches again. If
@@ -89,6 +93,7 @@ export class Puller {
   readonly #core: Core;
   readonly #connector: Connector;
   readonly #access: Access;
+  readonly #reach: Reach;
   readonly #backoff: Backoff;
   readonly #timekeeper: Timekeeper;
   readonly #sizer = new MessageSizer(PAGE_BYTES_MAX);
@@ -121,14 +126,15 @@ export class Puller {
   #onlineAt: number | undefined;
   #hasInstalled = false;
 
-  constructor(core: Core, connector: Connector, access: Access) {
+  constructor(core: Core, connector: Connector, access: Access, reach: Reach) {
     this.#core = core;
     this.#connector = connector;
     this.#access = access;
+    this.#reach = reach;
     this.#backoff = new Backoff(core);
     this.#timekeeper = new Timekeeper(core);
     this.#pages = new Pages(core, connector, this.#sizer);
-    this.#downloads = new Downloads(core, connector, access);
+    this.#downloads = new Downloads(core, connector, access, reach);
   }
 
   get error(): Failure | undefined {
@@ -156,6 +162,13 @@ export class Puller {
       pull.lacksWitness ||
       [...pull.receipts.values()].some(({ number }) => number > meta.push)
     );
+  }
+
+  /** The prefixes whose receipts may be missing, because their worker is down or was just now. */
+  get leftOut(): readonly string[] {
+    const { meta } = this.#core;
+    const ofPull = this.#pull === undefined ? [] : listLeftOut(meta, this.#pull.prefixes);
+    return [...this.#reach.unreachable, ...listPaused(meta), ...ofPull];
   }
 
   /**
@@ -208,8 +221,8 @@ export class Puller {
     this.#watchClock();
     if (!this.isOnline && (this.#error ?? this.#connector.error)) this.#timekeeper.mark();
     const connection = this.#connector.ready;
-    if (connection === undefined || this.#access.blocksPulls) return;
-    const prefixes = this.prefixesAt(connection);
+    if (connection === undefined || this.#access.blocksPulls || this.#reach.isChecking) return;
+    const prefixes = this.#reach.among(this.prefixesAt(connection));
     const download = this.#advanceDownloads(connection, prefixes);
     if (!this.#isBusy) this.#advancePull(connection, prefixes, download);
   }
@@ -217,7 +230,8 @@ export class Puller {
   /** @returns the download that can join the cut */
   #advanceDownloads(connection: Connection, prefixes: readonly string[]): Pull | undefined {
     const { copied, runs } = this.#core.meta;
-    const missing = prefixes.filter((prefix) => !copied.includes(prefix));
+    const returning = this.#returning(prefixes);
+    const missing = prefixes.filter((each) => !copied.includes(each) && !returning.includes(each));
     const loading = missing.length < prefixes.length ? missing : [];
     this.#downloads.narrow(loading);
     // The copied prefixes go first: pushes wait for the comparison at a new server, and a new
@@ -225,7 +239,12 @@ export class Puller {
     const isNew = connection.hasDevices && !runs.includes(connection.hello.run);
     if (isNew || !this.#hasInstalled || this.#doubt !== undefined) return undefined;
     this.#downloads.advance(connection, loading);
-    return this.#downloads.ready;
+    return returning.length > 0 ? undefined : this.#downloads.ready;
+  }
+
+  /** The paused ones among these prefixes. The next pull of the cut compares them. */
+  #returning(prefixes: readonly string[]): string[] {
+    return listPaused(this.#core.meta).filter((prefix) => prefixes.includes(prefix));
   }
 
   #advancePull(connection: Connection, prefixes: readonly string[], download?: Pull): void {
@@ -245,7 +264,8 @@ export class Puller {
       this.answered = this.#ticket;
     const greets = this.#greeted !== connection || this.answered < this.#ticket;
     const copied = prefixes.filter((prefix) => meta.copied.includes(prefix));
-    const isFollowing = copied.length > 0 && !greets && !download && this.#doubt === undefined;
+    const grows = download !== undefined || this.#returning(prefixes).length > 0;
+    const isFollowing = copied.length > 0 && !greets && !grows && this.#doubt === undefined;
     if (this.#pull === undefined && isFollowing) {
       this.#takeWatched(connection, copied);
       if (this.#pull !== undefined) return this.advance();
@@ -254,8 +274,8 @@ export class Puller {
     const pull = (this.#pull ??= this.#begin(prefixes, download));
     this.#isBusy = true;
     if (this.#doubt !== undefined)
-      return survey(this.#core, this.#connector, (result) =>
-        this.#surveyed(pull, connection, result),
+      return survey(this.#core, this.#connector, prefixes, (result) =>
+        this.#surveyed(pull, connection, prefixes, result),
       );
     if (greets) pull.require(this.#wanted);
     if (pull.isComplete) this.#install(pull, connection);
@@ -276,8 +296,8 @@ export class Puller {
   #begin(prefixes: readonly string[], download?: Pull): Pull {
     const copied = prefixes.filter((prefix) => this.#core.meta.copied.includes(prefix));
     if (copied.length === 0) return new Pull(this.#core, prefixes);
-    const isPulled = (prefix: string): boolean =>
-      copied.includes(prefix) || download?.prefixes.includes(prefix) === true;
+    const added = download?.prefixes ?? this.#returning(prefixes);
+    const isPulled = (prefix: string): boolean => copied.includes(prefix) || added.includes(prefix);
     const pull = new Pull(this.#core, prefixes.filter(isPulled));
     if (download !== undefined) pull.join(download);
     return pull;
@@ -420,6 +440,7 @@ export class Puller {
 
   #failed(prefixes: readonly string[], failure: Failure): void {
     this.#backoff.fail();
+    if (needsOtherWorker(failure)) this.#reach.suspect(prefixes);
     if (failure.detail === "no-permission") this.#access.suspect(prefixes);
     else if (failure.code === "VC_BEHIND" || failure.code === "VC_LOST") this.doubt(failure);
     // A user's rate limit slows a device down, but does not take it offline.
@@ -433,6 +454,7 @@ export class Puller {
   #surveyed(
     pull: Pull,
     { hello }: Connection,
+    prefixes: readonly string[],
     result: Survey | Exclude<Answer<never>, { type: "reply" }>,
   ): void {
     const { meta } = this.#core;
@@ -441,7 +463,7 @@ export class Puller {
     if ("type" in result && result.type === "disconnected") return;
     this.#doubt = undefined;
     // The survey asks about the first prefix of the copy, which the pull may not have.
-    if ("type" in result) return this.#failed(listActivePrefixes(meta), result.failure);
+    if ("type" in result) return this.#failed(prefixes, result.failure);
     const { clock, isOfAll } = result;
     if (clock.dominates(pull.session.merge(meta.confirmed))) return;
     // A cluster replies `lost` only for a node id that it knows, so it is not another cluster.

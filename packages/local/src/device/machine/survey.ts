@@ -1,7 +1,7 @@
 /** Asks what a majority of the servers has. @see SPEC.md D-10 */
 import type { NodeId, VersionVector } from "@vclock/clock";
 import type { ChangesReply, Consistency, ReadReply } from "@vclock/protocol";
-import { listActivePrefixes, type Meta } from "../meta.js";
+import type { Meta } from "../meta.js";
 import { probe } from "./access.js";
 import type { Answer } from "../network/connection.js";
 import type { Core } from "../network/core.js";
@@ -19,14 +19,16 @@ export interface Survey {
 
 type Failed = Exclude<Answer<never>, { type: "reply" }>;
 
-/** Reads any key. The reply's clock covers what was acknowledged at that level. */
+/**
+ * Reads a key of the first prefix. The reply's clock covers what was acknowledged at that level.
+ */
 export function readClock(
-  { meta }: Core,
   connector: Connector,
+  prefixes: readonly string[],
   consistency: Consistency,
   done: (answer: Answer<ReadReply>) => void,
 ): void {
-  const key = listActivePrefixes(meta)[0] || "/";
+  const key = prefixes[0] || "/";
   // No value has this fingerprint, so the reply has none.
   const slice = { print: 0, offset: 0, length: 0 };
   connector.ask(
@@ -38,6 +40,7 @@ export function readClock(
 export function survey(
   core: Core,
   connector: Connector,
+  prefixes: readonly string[],
   done: (result: Survey | Failed) => void,
 ): void {
   // The workers of a site know nothing of other sites, whatever the level.
@@ -45,7 +48,7 @@ export function survey(
   const finish = ({ clock: session, unreachable }: ReadReply, isOfAll: boolean): void => {
     // Ask for changes too: that reply's clock includes the finalised ids, and a read's does not.
     const request = {
-      ...probe(core.meta.writer, listActivePrefixes(core.meta).slice(0, 1)),
+      ...probe(core.meta.writer, prefixes.slice(0, 1)),
       session,
     };
     connector.ask<ChangesReply>(request, {
@@ -57,11 +60,11 @@ export function survey(
       },
     });
   };
-  readClock(core, connector, "quorum", (first) => {
+  readClock(connector, prefixes, "quorum", (first) => {
     if (first.type !== "reply") done(first);
     else if (isSite || first.reply.unreachable.length > 0) finish(first.reply, false);
     else
-      readClock(core, connector, "all", (all) =>
+      readClock(connector, prefixes, "all", (all) =>
         all.type === "reply" ? finish(all.reply, true) : done(all),
       );
   });

@@ -4,14 +4,17 @@
  *
  * @see SPEC.md D-11
  */
+import { isWithin } from "@vclock/protocol/internal";
+import { needsOtherWorker } from "../failure.js";
 import { listActivePrefixes } from "../meta.js";
 import { explainSetAside } from "../prefixes.js";
-import type { Failure } from "../state.js";
+import { type Failure, StateChanges } from "../state.js";
 import type { Access } from "./access.js";
 import type { Connection } from "../network/connection.js";
 import { Backoff, type Core } from "../network/core.js";
 import { type Connector, SIGNED_OUT } from "../network/connector.js";
 import type { Puller } from "./puller.js";
+import type { Reach } from "./reach.js";
 import { readClock } from "./survey.js";
 
 interface Wait {
@@ -33,6 +36,7 @@ export class Waits {
   readonly #core: Core;
   readonly #connector: Connector;
   readonly #access: Access;
+  readonly #reach: Reach;
   readonly #puller: Puller;
   readonly #backoff: Backoff;
   readonly #ofApp = new Map<number, Wait>();
@@ -41,10 +45,11 @@ export class Waits {
   /** Whether the last read was denied. */
   #wasDenied = false;
 
-  constructor(core: Core, connector: Connector, access: Access, puller: Puller) {
+  constructor(core: Core, connector: Connector, access: Access, reach: Reach, puller: Puller) {
     this.#core = core;
     this.#connector = connector;
     this.#access = access;
+    this.#reach = reach;
     this.#puller = puller;
     this.#backoff = new Backoff(core);
     this.checkOutbox();
@@ -76,17 +81,26 @@ export class Waits {
   /** @param isSignedOut whether the outbox waits for the user to sign in */
   advance(isSignedOut: boolean): void {
     const connection = this.#connector.ready;
-    if (connection === undefined || !this.#access.isIdle) return;
+    if (connection === undefined || !this.#access.isIdle || this.#reach.isChecking) return;
     const hasPulls = this.#puller.prefixesAt(connection).length > 0;
     const { answered, isSuspect } = this.#puller;
     const isChecked = (this.#ofOutbox?.ticket ?? Infinity) <= answered && !isSuspect;
-    if (isChecked || !hasPulls) this.#ofOutbox = undefined;
+    if ((isChecked && !this.#lacksReceipts()) || !hasPulls) this.#ofOutbox = undefined;
     this.#settle(connection, isSignedOut);
     // The cut must cover only what came before the call, so the read does not wait for the outbox.
     const all = [this.#ofOutbox ?? [], hasPulls ? [...this.#ofApp.values()] : []].flat();
     const due = all.filter(({ ticket }) => ticket === undefined);
     if (due.length === 0) this.error = undefined;
     else if (!this.#isBusy && this.#backoff.isOver) this.#ask(due);
+  }
+
+  /** A receipt is in the part of its keys. So only their worker knows if a change was sent. */
+  #lacksReceipts(): boolean {
+    const { state, inherited } = this.#core;
+    const { leftOut } = this.#puller;
+    if (leftOut.length === 0) return false;
+    const changes = new StateChanges(state).list("changes");
+    return changes.some(({ serial, key }) => serial <= inherited && isWithin(leftOut, key));
   }
 
   #settle(connection: Connection, isSignedOut: boolean): void {
@@ -108,7 +122,8 @@ export class Waits {
 
   #ask(due: readonly Wait[]): void {
     this.#isBusy = true;
-    readClock(this.#core, this.#connector, "quorum", (answer) => {
+    const prefixes = this.#reach.among(listActivePrefixes(this.#core.meta));
+    readClock(this.#connector, prefixes, "quorum", (answer) => {
       this.#isBusy = false;
       if (answer.type === "disconnected") return;
       const isDenied = answer.type === "error" && answer.failure.detail === "no-permission";
@@ -116,8 +131,9 @@ export class Waits {
         const ticket = this.#puller.want(answer.reply.clock);
         for (const wait of due) wait.ticket = ticket;
         this.#backoff.reset();
-      } else if (isDenied) this.#denied(answer.failure);
+      } else if (isDenied) this.#denied(prefixes, answer.failure);
       else {
+        if (needsOtherWorker(answer.failure)) this.#reach.suspect(prefixes);
         this.error = answer.failure;
         this.#backoff.fail();
       }
@@ -126,8 +142,8 @@ export class Waits {
   }
 
   /** If the prefixes were checked and the read is denied again, the user may watch but not read. */
-  #denied(failure: Failure): void {
-    if (!this.#wasDenied) return this.#access.suspect(listActivePrefixes(this.#core.meta));
+  #denied(prefixes: readonly string[], failure: Failure): void {
+    if (!this.#wasDenied) return this.#access.suspect(prefixes);
     for (const id of this.#ofApp.keys()) this.#core.effects.push({ type: "synced", id, failure });
     this.#ofApp.clear();
     this.#ofOutbox = undefined;

@@ -5,6 +5,7 @@
  */
 import type { ServerHello } from "@vclock/protocol";
 import { supports } from "@vclock/protocol/internal";
+import { needsOtherWorker } from "../failure.js";
 import { subjectOf } from "../owner.js";
 import type { Failure } from "../state.js";
 import { type Asked, Connection, type Reply } from "./connection.js";
@@ -244,8 +245,8 @@ export class Connector {
         if (answer.type === "reply" && answer.tookMs < this.#core.config.timeoutMs / 2)
           this.#patience = 1;
         asked.done(answer);
-        const { code = "", detail } = answer.type === "error" ? answer.failure : {};
-        if (UNFIT.has(code) && detail !== "quota") this.leave();
+        if (answer.type !== "error" || (asked.isProbe && needsOtherWorker(answer.failure))) return;
+        if (UNFIT.has(answer.failure.code) && answer.failure.detail !== "quota") this.leave();
       },
     });
   }

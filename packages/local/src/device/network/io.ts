@@ -100,6 +100,8 @@ export interface SyncStatus {
   readonly online: boolean;
   readonly error: Failure | undefined;
   readonly progress: Progress | undefined;
+  /** The prefixes that need a worker which does not answer, if there are any. */
+  readonly unreachable?: readonly string[];
   /** Whether it is connected to a server from before profiles and step-downs. */
   readonly hasOlderServer?: true;
 }

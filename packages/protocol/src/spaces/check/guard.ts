@@ -96,7 +96,11 @@ export class Guard {
   ): SpaceSteps<View | ErrorReply> {
     const [key, ...others] = new Set(keys);
     if (key === undefined) return { clock: VersionVector.empty, versionsOf: () => [] };
-    const { id, timeoutMs } = this.#request;
+    const request = this.#request;
+    const { id } = request;
+    // A device adds its wait for a change to the timeout. It must learn sooner of a missing worker.
+    const waitMs = request.type === "changes" && request.device !== undefined ? request.waitMs : 0;
+    const timeoutMs = waitMs < request.timeoutMs ? request.timeoutMs - waitMs : request.timeoutMs;
     const terms = { id, consistency, session, timeoutMs, unmerged: true };
     const reply = (yield { type: "read", key, others, ...terms }) as ReadReply | ErrorReply;
     if (reply.type === "errorReply") return reply;

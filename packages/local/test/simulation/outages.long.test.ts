@@ -1,0 +1,99 @@
+/** `VC_OUTAGE_SEEDS=1000-1999` runs other seeds. @see SPEC.md D-21 */
+import { it } from "vitest";
+import { Reach } from "../../src/device/machine/reach.js";
+import { Puller } from "../../src/device/machine/puller.js";
+import { union } from "../../src/device/meta.js";
+import { type Canary, patch } from "./canaries.js";
+import { Device } from "./device.js";
+import type { Edge } from "./edge.js";
+import { drain, finish } from "./finish.js";
+import { fail } from "./history.js";
+import { simulateDevices } from "./run.js";
+import { expectCanary, testSeeds } from "./seeds.js";
+import type { Tab } from "./tab.js";
+import type { World } from "./world.js";
+
+const RANDOM: Canary = { needs: ["outages"] };
+const BESIDE: Canary = { ...RANDOM, steps: 0, scene: checkBeside };
+const RESTORED: Canary = { ...RANDOM, steps: 0, scene: checkRestored };
+const variable = "VC_OUTAGE_SEEDS";
+
+async function add(world: World, edge: Edge, all: readonly Device[], user: string) {
+  const device = new Device(world, edge, user, [["a/", "b/"]], { isSlow: false, resends: false });
+  await device.reopen();
+  (all as Device[]).push(device);
+  await drain(world, edge, all);
+  return { device, tab: () => device.tabs[0] as Tab };
+}
+
+/**
+ * Ann gets Bob's edits of `a/` while `b/` waits. Then she edits a key that he has changed there.
+ */
+async function checkBeside(world: World, edge: Edge, all: readonly Device[]): Promise<void> {
+  const ann = await add(world, edge, all, "ann");
+  const bob = await add(world, edge, all, "bob");
+  await bob.tab().replace("b/1");
+  await drain(world, edge, all);
+  edge.outages?.down.set("ann", "b/");
+  await bob.tab().replace("b/1");
+  await bob.tab().replace("a/1");
+  const made = world.history.edits.at(-1);
+  if (!(await world.run(30_000, () => ann.tab().view.shown.some((each) => each.made === made))))
+    fail("stuck", "a prefix waits for the worker of another");
+  if (world.random.chance(0.5)) await ann.device.reopen();
+  await ann.tab().replace("b/1");
+  const { status, prefixes } = ann.tab().engine.monitor;
+  if (status.unreachable?.join() !== "b/" || prefixes.get("b/") !== "current")
+    fail("status", `b/ is ${prefixes.get("b/")}, with ${JSON.stringify(status)}`);
+  await finish(world, edge, all);
+}
+
+/** Ann's backup has a change of `b/` that her phone has sent, and replaced, since. */
+async function checkRestored(world: World, edge: Edge, all: readonly Device[]): Promise<void> {
+  const { device, tab } = await add(world, edge, all, "ann");
+  device.link.state = "down";
+  device.link.disconnect();
+  await tab().replace("b/1");
+  await device.backUp();
+  device.link.state = "up";
+  await drain(world, edge, all);
+  await tab().replace("b/1");
+  await drain(world, edge, all);
+  edge.outages?.down.set("ann", "b/");
+  await device.restore();
+  await world.run(world.random.pick([3_000, 10_000, 30_000]));
+  await finish(world, edge, all);
+}
+
+testSeeds("workers go down", { variable, long: "1-4", full: "1-300" }, (seed) =>
+  simulateDevices(seed, RANDOM),
+);
+testSeeds("the other prefixes go on", { variable, long: "1-3", full: "1-30" }, (seed) =>
+  simulateDevices(seed, BESIDE),
+);
+testSeeds("a restored device waits for receipts", { variable, long: "1-3", full: "1-30" }, (seed) =>
+  simulateDevices(seed, RESTORED),
+);
+
+const staysCopied: Canary = {
+  step: (delta) => {
+    const { copied, paused = [] } = delta.meta;
+    const prefixes = paused.map(({ prefix }) => prefix);
+    if (prefixes.length > 0) delta.setMeta({ copied: union(copied, prefixes), paused: [] });
+  },
+};
+const asksForAll = patch(Reach, "among", () => (prefixes: readonly string[]) => prefixes);
+const trustsAnyReceipts = patch(Puller, "leftOut", () => () => []);
+
+it.each([
+  ["the cut claims a paused prefix", "divergence|order|lost edit", 1, RANDOM, staysCopied],
+  ["pulls ask for unreachable prefixes", "stuck", 3, BESIDE, asksForAll],
+  ["a push does not wait for its part's receipts", "applied twice", 6, RESTORED, trustsAnyReceipts],
+])("finds the canary: %s", { timeout: 1_200_000 }, (_fault, check, first, scene, canary) =>
+  expectCanary({
+    first,
+    check,
+    withCanary: (seed) => simulateDevices(seed, { ...scene, ...canary }),
+    without: (seed) => simulateDevices(seed, scene),
+  }),
+);
