@@ -830,6 +830,12 @@ importers:
       '@types/react-dom':
         specifier: 'catalog:'
         version: 19.3.0(@types/react@19.3.4)
+      '@vclock/cli':
+        specifier: workspace:*
+        version: link:../../apps/client
+      '@vclock/protocol':
+        specifier: workspace:*
+        version: link:../../packages/protocol
       '@vclock/server':
         specifier: workspace:*
         version: link:../../apps/server
@@ -1059,6 +1065,9 @@ importers:
       '@vclock/nats':
         specifier: workspace:*
         version: link:../nats
+      '@vclock/replica':
+        specifier: workspace:*
+        version: link:../replica
       '@vclock/server':
         specifier: workspace:*
         version: link:../../apps/server

@@ -103,6 +103,7 @@ const layers = {
     "shell",
     "ask",
     "recover",
+    "move",
     "spaces",
     "access",
     "migrate",

@@ -35,6 +35,7 @@ import Shell from "./commands/shell.js";
 import SiteBackup from "./commands/site/backup.js";
 import SiteInit from "./commands/site/init.js";
 import SiteMigrate from "./commands/site/migrate.js";
+import SiteMove from "./commands/site/move.js";
 import SiteRestore from "./commands/site/restore.js";
 import Spaces from "./commands/spaces.js";
 import Status from "./commands/status.js";
@@ -81,6 +82,7 @@ export const COMMANDS: Readonly<Record<string, Command.Class>> = {
   restore: Restore,
   "certs init": CertsInit,
   "site init": SiteInit,
+  "site move": SiteMove,
   "site migrate": SiteMigrate,
   "site backup": SiteBackup,
   "site restore": SiteRestore,

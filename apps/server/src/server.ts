@@ -13,6 +13,7 @@ import { Clients } from "./clients/clients.js";
 import { Complaints } from "./telemetry/complaints.js";
 import { messageOf, ServerError, ServerStoppedError } from "./errors/errors.js";
 import type { Self } from "./net/handshake.js";
+import { Departure } from "./incarnation/departure.js";
 import { describeFormat } from "./incarnation/formats.js";
 import { Incarnations } from "./incarnation/incarnation.js";
 import { Listener } from "./net/listener.js";
@@ -65,6 +66,7 @@ export class Server {
   readonly #metrics: Metrics;
   readonly #admission: Admission;
   readonly #clients: Clients;
+  readonly #departure: Departure | undefined;
   readonly #usage: Usage;
   readonly #peers: Peers;
   readonly #trust: Trust;
@@ -167,6 +169,12 @@ export class Server {
       format,
       admission,
     });
+    const refuseClients = (message: string): void => {
+      admission.stop(message);
+      void this.#clients.dismiss(message, GOODBYE_MS);
+    };
+    if (dataDir !== undefined && settings.site === undefined)
+      this.#departure = new Departure({ dataDir, log, refuseClients });
     this.#wallClocks = new WallClocks(settings, trust, log);
     this.#peers = new Peers({
       ...shared,
@@ -210,6 +218,7 @@ export class Server {
           this.#over ? undefined : (this.#incarnations.current?.loop.writingMs ?? 0),
         hasCaughtUp: () => this.#incarnations.current?.hasCaughtUp?.() ?? true,
         isStopping: () => this.#stopping !== undefined,
+        departure: this.#departure,
         upgrade: (request, head) => this.#listener.upgrade(request, head),
         store: () => this.#incarnations.current?.store,
       });
@@ -239,6 +248,7 @@ export class Server {
       await this.#trust.certificates?.verify();
       await this.#wallClocks.start(() => this.#currentStatus()?.peers ?? []);
       await this.#incarnations.open();
+      this.#departure?.start();
       await this.#access.keyring.start();
       // The devices of end users return right after a restart, and would wait for these modules.
       if (this.#access.keyring.states().length > 0)
@@ -414,11 +424,17 @@ export class Server {
     const { type, reason } = end;
     try {
       if (type === "new-id") this.#incarnations.renew(end);
-      else if (type === "new-life") await (this.#changing = this.#incarnations.startOver(end));
+      else if (type === "new-life") await (this.#changing = this.#startOver(end));
       else await this.#endAsDuplicate(reason);
     } catch (error) {
       this.#fail(error);
     }
+  }
+
+  async #startOver(end: End): Promise<void> {
+    await this.#incarnations.startOver(end);
+    // The new data folder must not serve either.
+    if (this.#departure?.site !== undefined) await this.#departure.moveTo(this.#departure.site);
   }
 
   async #endAsDuplicate(reason: string): Promise<void> {

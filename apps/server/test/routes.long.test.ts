@@ -107,6 +107,8 @@ const ALLOWED: Readonly<Record<string, readonly Role[]>> = {
   "POST /v1/erase": ["administrator"],
   "GET /v1/spaces": ["administrator"],
   "POST /v1/spaces/remove": ["administrator"],
+  "GET /v1/move": ["administrator"],
+  "POST /v1/move": ["administrator"],
 };
 
 describe("each route and each role", () => {

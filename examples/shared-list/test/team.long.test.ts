@@ -22,18 +22,10 @@ import {
   noteOf,
   openItem,
   PATIENT,
+  redirectSockets,
   signIn,
   titlesOf,
 } from "./support/steps.js";
-
-/** Makes the page's WebSockets go to this port. */
-function redirectSockets(port: number): void {
-  globalThis.WebSocket = class extends WebSocket {
-    constructor(url: string | URL, protocols?: string | string[]) {
-      super(Object.assign(new URL(url), { port }), protocols);
-    }
-  };
-}
 
 async function start() {
   const [port = 0, serverPort = 0] = await freePorts(2);

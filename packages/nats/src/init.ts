@@ -276,7 +276,7 @@ class Plan {
       await this.#attempt(() => enrol(this.#nats, name, { mirror }, true));
     await this.#ensureLog(`copy of the log of site ${site}`, found?.info, {
       name: stream,
-      description: describe({ site: origin.site, parts: origin.parts, patterns: origin.patterns }),
+      description: describe({ ...origin, copiers: undefined }),
       mirror,
     });
   }

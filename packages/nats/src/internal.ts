@@ -5,4 +5,10 @@
  */
 export { backUpSite } from "./backup/back-up.js";
 export type { Carrier } from "./backup/carry.js";
+export {
+  type Destination,
+  moveIntoSite,
+  type MoveReport,
+  type MovingCluster,
+} from "./backup/move.js";
 export { restoreSite } from "./backup/restore.js";

@@ -5,7 +5,7 @@
  * aligned range of parts.
  */
 import type { StreamConfig } from "@nats-io/jetstream";
-import { isNodeId, type NodeId } from "@vclock/clock";
+import { type Dot, formatDot, isNodeId, type NodeId, parseDot } from "@vclock/clock";
 import { hasSamePatterns } from "@vclock/protocol/internal";
 import { PARTS_MAX } from "@vclock/replica/site";
 import { SiteMismatchError, SiteOptionError } from "./errors.js";
@@ -42,6 +42,13 @@ export interface Description {
    * @internal
    */
   readonly copiers?: Readonly<Record<string, string | null>> | undefined;
+  /**
+   * If a cluster has moved into the site: one of its dots. The log then continues a snapshot, and a
+   * store without this dot lacks the cluster's data.
+   *
+   * @internal
+   */
+  readonly origin?: Dot | undefined;
 }
 
 /**
@@ -134,14 +141,15 @@ export function streamOf(name: string, copiedBy?: string): string {
  * 2 if a description has a field that earlier releases must not ignore. They refuse such a log, and
  * its backups.
  */
-export function versionOf({ patterns }: Description): 1 | 2 {
-  return patterns === undefined ? 1 : 2;
+export function versionOf({ patterns, origin }: Description): 1 | 2 {
+  return patterns === undefined && origin === undefined ? 1 : 2;
 }
 
 export function describe(description: Description): string {
   const { site, parts, patterns, copiers } = description;
   const vclock = versionOf(description);
-  return JSON.stringify({ vclock, site, parts, patterns, keptMs: KEPT_MS, copiers });
+  const origin = description.origin && formatDot(description.origin);
+  return JSON.stringify({ vclock, site, parts, patterns, origin, keptMs: KEPT_MS, copiers });
 }
 
 /** @returns `undefined` if no site made the stream */
@@ -149,7 +157,7 @@ export function parseDescription(text: string | undefined): Description | undefi
   try {
     const fields = JSON.parse(text ?? "") as Record<string, unknown> &
       Pick<Description, "copiers" | "patterns">;
-    const { vclock, site, parts, patterns, keptMs, copiers } = fields;
+    const { vclock, site, parts, patterns, origin, keptMs, copiers } = fields;
     if ((vclock !== 1 && vclock !== 2) || !isNodeId(site) || typeof parts !== "number")
       return undefined;
     return {
@@ -158,6 +166,7 @@ export function parseDescription(text: string | undefined): Description | undefi
       keptMs: typeof keptMs === "number" ? keptMs : undefined,
       copiers,
       ...(patterns && { patterns: checkPatterns(patterns) }),
+      ...(typeof origin === "string" && { origin: parseDot(origin) }),
     };
   } catch {
     return undefined;

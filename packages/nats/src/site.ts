@@ -74,6 +74,8 @@ export class Site {
   /** Called when the connection to NATS is interrupted, and when it is back. */
   onConnection: ((isConnected: boolean) => void) | undefined;
   readonly #nats: Nats;
+  /** A dot of each cluster that has moved into this site, or into one that it copies. */
+  readonly #origins: VersionVector;
   readonly #open = new Set<SiteLog>();
   #isConnected = true;
 
@@ -82,7 +84,9 @@ export class Site {
     name: string,
     logs: readonly Log[],
     { parts, patterns }: Description,
+    origins: VersionVector,
   ) {
+    this.#origins = origins;
     this.#nats = nats;
     this.name = name;
     this.id = (logs[0] as Log).site;
@@ -111,14 +115,16 @@ export class Site {
       throw new SiteMissingError(`site ${name} has no log yet`, { hint, sites });
     }
     const logs: Log[] = [{ site: own.site, name, stream: streamOf(name) }];
+    let origins = originOf(own);
     for (const copied of await copiedBy(name, nats.manager, attempt)) {
       const stream = streamOf(copied, name);
       const other = await read(stream);
       if (other === undefined) continue;
       checkSamePatterns({ name: copied, ...other }, { name, ...own });
       logs.push({ site: other.site, name: copied, stream });
+      origins = origins.merge(originOf(other));
     }
-    return new Site(nats, name, logs, own);
+    return new Site(nats, name, logs, own, origins);
   }
 
   /**
@@ -148,15 +154,16 @@ export class Site {
   }
 
   /**
-   * What was removed from the logs. A store or a snapshot can only continue if its clock covers
-   * this.
+   * What was removed from the logs, or came before them. A store or a snapshot can only continue if
+   * its clock covers this.
    */
   async trimmed(): Promise<VersionVector> {
     const firsts = this.logs.map(async ({ site, stream }) => {
       const { state } = await repeat(() => this.#nats.manager.streams.info(stream));
       return [site, counterAfter(Math.max(0, state.first_seq - 1))] as const;
     });
-    return VersionVector.of((await Promise.all(firsts)).filter(([, counter]) => counter > 0));
+    const removed = (await Promise.all(firsts)).filter(([, counter]) => counter > 0);
+    return this.#origins.merge(VersionVector.of(removed));
   }
 
   /** The snapshots of the site that writes a log. Requests fail if that site cannot be reached. */
@@ -268,6 +275,10 @@ export class Site {
     this.#isConnected = isConnected;
     this.onConnection?.(isConnected);
   }
+}
+
+function originOf({ origin }: Description): VersionVector {
+  return VersionVector.of(origin === undefined ? [] : [[origin.node, origin.counter]]);
 }
 
 function isMissing(error: unknown): boolean {

@@ -130,6 +130,12 @@ export class Snapshots {
     }
   }
 
+  /** Deletes all snapshots of the site. @internal */
+  async clear(): Promise<void> {
+    const store = await this.#store();
+    for (const { id } of await this.list()) await this.#attempt(() => store.delete(id));
+  }
+
   #store(): Promise<ObjectStore> {
     return this.#attempt(() => new Objm(this.#nats.client).open(BUCKET));
   }

@@ -8,6 +8,7 @@ export { SiteMembership } from "./restore/site-membership.js";
 export { refusalOf, type Replaced, type Sources, sourcesAmong } from "./restore/sources.js";
 export { originOf, type StoredKey, storedKeys, type StoredOrigin } from "./restore/stored-keys.js";
 export { StoreFiller, storeRecords } from "./site/fill.js";
+export { allPartsRecord, inheritedRecord } from "./site/origin.js";
 export { readParts } from "./site/parts-record.js";
 export { isLost } from "./site/bookmarks.js";
 export { clockOfCopy, hasChangesIn, skipEntries } from "./site/trimming/lost-entries.js";

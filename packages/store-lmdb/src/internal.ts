@@ -1,4 +1,4 @@
 /** What our other packages share with this one. Not part of the API. */
-export { readCopy } from "./copy/format.js";
-export { syncDirectory, syncFile } from "./files.js";
+export { readCopy, rewriteCopy } from "./copy/format.js";
+export { replaceFile, syncDirectory, syncFile } from "./files.js";
 export { isFull } from "./room.js";

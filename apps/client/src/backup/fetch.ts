@@ -8,7 +8,7 @@ import { join } from "node:path";
 import { advice, vc } from "../cli/hint.js";
 import { checkName, formatAddress, type ServerAddress } from "../settings/address.js";
 import type { Credentials } from "../settings/credentials.js";
-import { httpGet, httpJson } from "../settings/http.js";
+import { httpGet, httpJson, type HttpOptions } from "../settings/http.js";
 import {
   ExitCode,
   ignoringErrors,
@@ -67,6 +67,39 @@ export async function fetchBackup(
   }
 }
 
+/**
+ * The copy of one server, as it arrives.
+ *
+ * @param progress receives how many bytes have arrived
+ * @throws CliError
+ */
+export async function* streamCopy(
+  source: ServerAddress,
+  { credentials }: HttpOptions,
+  progress: (bytes: number) => void,
+): AsyncGenerator<Uint8Array, void> {
+  const { signal } = new AbortController();
+  const { response } = await firstAnswer([source], { credentials, timeoutMs: SILENCE_MS, signal });
+  yield* piecesOf(response, source.name, progress);
+}
+
+async function* piecesOf(
+  response: IncomingMessage,
+  server: string,
+  progress: (bytes: number) => void,
+): AsyncGenerator<Uint8Array, void> {
+  let bytes = 0;
+  try {
+    for await (const chunk of response) {
+      progress((bytes += (chunk as Uint8Array).length));
+      yield chunk as Uint8Array;
+    }
+  } catch (cause) {
+    const message = `the connection to ${server} broke before the backup was complete`;
+    throw new BackupError(message, "Try again. Nothing was saved.", { cause });
+  }
+}
+
 /** Reports to the server that the backup is saved, for its metrics. */
 async function confirm(
   { name, host, port }: ServerAddress,
@@ -98,7 +131,7 @@ function claimFolder(dir: string): boolean {
 
 async function firstAnswer(
   sources: readonly ServerAddress[],
-  { credentials, timeoutMs, signal }: FetchOptions,
+  { credentials, timeoutMs, signal }: Pick<FetchOptions, "credentials" | "timeoutMs" | "signal">,
 ): Promise<{ source: ServerAddress; response: IncomingMessage }> {
   const failures: string[] = [];
   for (const source of sources) {
@@ -166,16 +199,7 @@ async function save(
   async function* counted(): AsyncGenerator<Uint8Array, void> {
     // Write the marker into the incomplete copy, so that a finished backup never lacks it.
     if (said === "true") writeFileSync(join(`${path}.incomplete`, "protected"), "");
-    try {
-      for await (const chunk of response) {
-        bytes += (chunk as Uint8Array).length;
-        progress(server, bytes);
-        yield chunk as Uint8Array;
-      }
-    } catch (cause) {
-      const message = `the connection to ${server} broke before the backup was complete`;
-      throw new BackupError(message, "Try again. Nothing was saved.", { cause });
-    }
+    yield* piecesOf(response, server, (arrived) => progress(server, (bytes = arrived)));
   }
   try {
     const { loadAnyCopy } = await import("@vclock/server/backup");

@@ -127,10 +127,15 @@ export abstract class VcCommand extends CheckedCommand {
 
   /** @throws CliError unless the user answers yes */
   protected async confirmDeletion(message: string): Promise<void> {
+    await this.confirmChange(message, "Nothing was deleted.");
+  }
+
+  /** @throws CliError unless the user answers yes */
+  protected async confirmChange(message: string, ifNot = "Nothing was changed."): Promise<void> {
     const { confirm } = await import("@clack/prompts");
     const { stdin: input, stderr: output } = process;
     const answer = await confirm({ message, initialValue: false, input, output });
-    if (answer !== true) throw interrupted("Nothing was deleted.");
+    if (answer !== true) throw interrupted(ifNot);
   }
 
   /** Commands that sign in to running servers do. The others start servers, or write files. */

@@ -83,6 +83,7 @@ const OTHER_COMMANDS: ReadonlyMap<string, readonly string[]> = new Map([
   ["site backup", [...SITE, "config"]],
   ["site init", [...SITE, "config"]],
   ["site migrate", []],
+  ["site move", [...SITE, ...CLIENT, "http-ports"]],
   ["site restore", [...SITE.filter((flag) => flag !== "site"), "config"]],
   ["status", CLIENT],
   ["trace", CLIENT],

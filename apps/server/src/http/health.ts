@@ -72,11 +72,13 @@ function readiness({ services }: Call): Reply {
   const { phase, storeFull, transfer, peers } = services.status();
   const stopping = services.isStopping();
   const caughtUp = phase !== "catching-up" && services.hasCaughtUp();
-  const ready = phase === "serving" && caughtUp && !stopping;
+  const movedTo = services.departure?.site;
+  const ready = phase === "serving" && caughtUp && !stopping && movedTo === undefined;
   return json(ready ? 200 : 503, {
     ready,
     phase: stopping ? "stopping" : phase,
     caughtUp,
+    movedTo,
     storeFull,
     transfer,
     peers: peers.map(({ name, up, phase, lag, lead }) => ({ name, up, phase, lag, lead })),

@@ -12,6 +12,7 @@ import type { Settings } from "../config/options.js";
 import type { SiteWorkers } from "../telemetry/site-status.js";
 import type { SiteDocument, WorkerStatus } from "../telemetry/site-status.js";
 import type { Complaints } from "../telemetry/complaints.js";
+import type { Departure } from "../incarnation/departure.js";
 import type { FormatDocument } from "../incarnation/formats.js";
 import type { WallClocks } from "./wall-clocks.js";
 import type { Metrics } from "../telemetry/metrics/metrics.js";
@@ -53,6 +54,8 @@ export interface HttpParts extends Pick<BackupParts, "store" | "lastBackup" | "l
   /** Whether the server has caught up with the peers that it can reach, since its start. */
   readonly hasCaughtUp: () => boolean;
   readonly isStopping: () => boolean;
+  /** `undefined` for a worker, and for a server in memory. */
+  readonly departure: Departure | undefined;
   /** Takes over a request for a WebSocket. */
   readonly upgrade: (request: IncomingMessage, head: Buffer) => Promise<void>;
 }

@@ -4,7 +4,7 @@
  */
 import { hasPart } from "@vclock/protocol/internal";
 import { rm } from "node:fs/promises";
-import type { VersionVector } from "@vclock/clock";
+import { VersionVector } from "@vclock/clock";
 import { SnapshotGoneError } from "@vclock/nats";
 import type { Batch } from "@vclock/replica";
 import { inspectCut, inspectIdentity } from "@vclock/replica/inspect";
@@ -89,6 +89,7 @@ async function prepare(parts: DataParts, store: OpenedStore): Promise<WorkerData
     needed,
   );
   if (copies === undefined) {
+    await checkOrigins(parts, trimmed, clock);
     if (parts.skipsLostEntries) {
       const usable = isOurs ? stored : undefined;
       return { store: await salvage(parts, store, usable, needed), isBehind: false };
@@ -103,6 +104,21 @@ async function prepare(parts: DataParts, store: OpenedStore): Promise<WorkerData
   const sources = new Map<Source | typeof OWN, Set<number>>(copies);
   if (own.size > 0) sources.set(OWN, own);
   return { store: await fill(parts, store, sources), isBehind: false };
+}
+
+/** @throws SiteFailedError if no snapshot has the data of a cluster that has moved here */
+async function checkOrigins(
+  { site, config, skipsLostEntries }: DataParts,
+  trimmed: VersionVector,
+  stored: VersionVector = VersionVector.empty,
+): Promise<void> {
+  const origins = trimmed.filter((node) => site.logs.every((log) => log.site !== node));
+  if (skipsLostEntries || stored.dominates(origins)) return;
+  if (await sourcesOf(site, partsOf(config.parts), origins)) return;
+  const message = `a cluster has moved into site ${site.name}, or into one that it copies, but no snapshot has its data`;
+  const hint =
+    "if vc site move was interrupted, run it again. Otherwise, check that the other sites can be reached";
+  throw new SiteFailedError(message, { hint });
 }
 
 /**

@@ -1,3 +1,4 @@
+import { useStatus } from "@vclock/local/react";
 import { type ReactNode, useState } from "react";
 import { OfflineSwitch } from "../account/offline-switch.js";
 import { SignOut } from "../account/sign-out.js";
@@ -12,6 +13,7 @@ type Props = { session: Session; projects: Project[]; current: Project | undefin
 /** On a phone, it is a bar with a menu. */
 export function Sidebar({ session, projects, current }: Props): ReactNode {
   const [isOpen, setOpen] = useState(current === undefined && location.hash === "");
+  const { unreachable = [] } = useStatus(session.local);
   const create = (form: FormData): void => {
     void createProject(session, form.get("name") as string);
     setOpen(false);
@@ -34,6 +36,7 @@ export function Sidebar({ session, projects, current }: Props): ReactNode {
             onClick={() => setOpen(false)}
           >
             <Name project={project} />
+            {unreachable.includes(project.space.prefix) && " (delayed)"}
           </a>
         ))}
         <form className="row" action={create}>

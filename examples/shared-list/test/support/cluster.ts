@@ -11,7 +11,7 @@ import { expect, onTestFinished } from "vitest";
 import { issuerAt } from "../../demo/access.js";
 import { PATIENT } from "./steps.js";
 
-const TOKEN = "operator";
+export const TOKEN = "operator";
 const NAMES = ["s1", "s2", "s3"];
 
 export async function writeAccessFile(folder: string, sitePort: number): Promise<string> {

@@ -102,3 +102,12 @@ export async function save(page: Page, fields: Edit): Promise<void> {
   await button(form, "Save").click();
   await page.locator("dialog").waitFor({ state: "detached" });
 }
+
+/** Makes the page's WebSockets go to this port. */
+export function redirectSockets(port: number): void {
+  globalThis.WebSocket = class extends WebSocket {
+    constructor(url: string | URL, protocols?: string | string[]) {
+      super(Object.assign(new URL(url), { port }), protocols);
+    }
+  };
+}

@@ -2,6 +2,7 @@
 import { CausalContext, VersionVector } from "@vclock/clock";
 import type { ChangesReply, Receipt, Writer } from "@vclock/protocol";
 import { DEVICES, isWrite, STREAMS, type WriteRequest } from "@vclock/protocol/internal";
+import type { Random } from "@vclock/simulation";
 import { Pull } from "../../src/device/cut/pull.js";
 import { Access } from "../../src/device/machine/access.js";
 import { Connection } from "../../src/device/network/connection.js";
@@ -24,11 +25,14 @@ import {
   checkReuse,
   type Scene,
 } from "./scenes.js";
+import type { Servers } from "./servers.js";
 import type { Hooks, World } from "./world.js";
 
 export interface Canary extends Hooks {
   /** The faults that every run has. */
   readonly needs?: readonly string[] | undefined;
+  /** The servers, instead of a cluster or sites by chance. */
+  readonly servers?: (random: Random, faults: ReadonlySet<string>) => Servers;
   /** How many random actions come before the scene. */
   readonly steps?: number;
   /** The scene that every run ends with. */

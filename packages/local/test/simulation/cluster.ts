@@ -150,6 +150,24 @@ export class Cluster extends Servers {
     return true;
   }
 
+  /** Waits until a server has the updates of all. @returns a copy of its disk */
+  close(): Instance["disk"] {
+    const cluster = this.#cluster;
+    for (;;) {
+      this.repair();
+      this.settle();
+      const statuses = cluster.servers().map((each) => each.isRunning && cluster.status(each));
+      const complete = statuses.findIndex(
+        (own) =>
+          own &&
+          own.phase === "serving" &&
+          statuses.every((each) => each && own.clock.dominates(each.clock)),
+      );
+      if (complete >= 0) return (cluster.servers()[complete] as Instance).disk.clone();
+      cluster.pass(100);
+    }
+  }
+
   protected put(name: string, input: Input): void {
     const instance = this.#cluster.instances.get(name);
     if (instance) this.#cluster.input(instance, input);

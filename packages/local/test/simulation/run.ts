@@ -45,9 +45,9 @@ export async function simulateDevices(
   // Only the runs that ask for it have this fault.
   const patterns = faults.has("outages") ? PATTERNS : undefined;
   const isSite = random.chance(0.3) || patterns !== undefined;
-  const servers = isSite
-    ? new Sites(random, undefined, patterns)
-    : new Cluster(random, faults.has("disks"));
+  const servers =
+    canary.servers?.(random, faults) ??
+    (isSite ? new Sites(random, undefined, patterns) : new Cluster(random, faults.has("disks")));
   const world = new World(random, servers, canary);
   const { history } = world;
   const edge = new Edge(world);

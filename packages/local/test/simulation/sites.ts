@@ -11,7 +11,7 @@ import { drawSetup, type Identity, type Input, Servers } from "./servers.js";
 type Worker = ReturnType<SimulatedSites["running"]>[number];
 
 export class Sites extends Servers {
-  readonly names: readonly string[];
+  names: readonly string[];
   readonly isOne: boolean;
   readonly parts: number;
   #sites: SimulatedSites;
@@ -134,6 +134,15 @@ export class Sites extends Servers {
       worker.disk = (disks[at] as Worker["disk"]).clone();
     this.repair();
     return true;
+  }
+
+  /** Starts over as one site, whose workers load this snapshot. */
+  startFrom(snapshot: Worker["disk"], servers: number, nowMs: number): void {
+    this.#sites = this.#create({ ...this.#sites.setup, sites: 1, servers });
+    this.#sites.copies.set("origin", snapshot);
+    [this.#sites.nowMs, this.#era] = [nowMs, this.#era + 1];
+    this.names = [...this.#sites.workers.keys()];
+    this.repair();
   }
 
   protected put(name: string, input: Input): void {

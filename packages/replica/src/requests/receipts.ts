@@ -63,16 +63,10 @@ export function decide(
   const fault = faultOfWriter(request, writer);
   if (fault !== undefined) return { code: "bad-request", message: fault };
   const before = readable(core.state.container(key));
-  const receipts = receiptsOf(view(unhidden(core, before), 0));
+  const receipts = receiptsIn(core, before);
   const fingerprint = fingerprintOf(request);
-  const duplicates = receipts.filter((each) => each.number === number);
-  const receipt = duplicates.find((each) => each.print === fingerprint);
-  if (receipt !== undefined)
-    return { receipt, isIn: (clock) => duplicates.every(({ dot }) => clock.covers(dot)) };
-  if (receipts.some((each) => each.number >= number)) {
-    const message = "the id was already used for a different request: give each its own id";
-    return { code: "bad-request", detail: "id-reused", message };
-  }
+  const used = useOf(receipts, number, fingerprint);
+  if (used !== undefined) return used;
   if (!allows(core.formatLimit, "receipts")) {
     const message = whyNot(core.formatLimit, "receipts", "requests with an id");
     return { code: "bad-request", detail: "no-receipts", message };
@@ -94,6 +88,40 @@ export function decide(
     return sender.user === undefined ? expiring : withStamp(core, expiring, [], [], sender);
   };
   return { key, before, context: contextOf(superseded), value };
+}
+
+/**
+ * Like {@link decide}, for a key that takes no more receipts.
+ *
+ * @returns `undefined` if the write is new to this key
+ */
+export function findRepeat(
+  core: Core,
+  key: string,
+  request: WriteRequest,
+  { number }: Writer,
+): Repeat | Excess | undefined {
+  const receipts = receiptsIn(core, readable(core.state.container(key)));
+  return receipts.length === 0 ? undefined : useOf(receipts, number, fingerprintOf(request));
+}
+
+function receiptsIn(core: Core, container: Container): Receipt[] {
+  return receiptsOf(view(unhidden(core, container), 0));
+}
+
+/** @returns `undefined` if the writer has not used this number or a later one */
+function useOf(
+  receipts: readonly Receipt[],
+  number: number,
+  fingerprint: number,
+): Repeat | Excess | undefined {
+  const duplicates = receipts.filter((each) => each.number === number);
+  const receipt = duplicates.find((each) => each.print === fingerprint);
+  if (receipt !== undefined)
+    return { receipt, isIn: (clock) => duplicates.every(({ dot }) => clock.covers(dot)) };
+  if (receipts.every((each) => each.number < number)) return undefined;
+  const message = "the id was already used for a different request: give each its own id";
+  return { code: "bad-request", detail: "id-reused", message };
 }
 
 /** The receipt with this dot in the container of a receipt key. */

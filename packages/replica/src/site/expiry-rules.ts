@@ -3,16 +3,19 @@
  * but the first.
  *
  * Values of another site are that site's task. If its log has had nothing new for the whole TTL of
- * a value, this site deletes the value, too.
+ * a value, this site deletes the value, too. It does so at once if the log is gone, or never was
+ * one, as with the servers of a cluster that has moved here.
  *
  * @see SPEC.md S-8
  */
 import { type Dot, formatDot, type NodeId } from "@vclock/clock";
 import type { ExpiryRules } from "../requests/expiries.js";
 import { contextOf } from "../requests/stored.js";
+import { afterOperation } from "../state/container.js";
 import { NOTICE } from "./apply-entry.js";
 import type { SiteCore } from "./core.js";
 import type { Logs } from "./logs.js";
+import { isClusterReceipt } from "./origin.js";
 import type { SiteWrites } from "./writes/writes.js";
 
 /**
@@ -39,12 +42,13 @@ export class SiteExpiries implements ExpiryRules {
   }
 
   awayMs(node: NodeId, sinceMs: number): number {
-    if (node === this.#core.site.site) return Number.POSITIVE_INFINITY;
-    const newestMs = Math.max(sinceMs, this.#logs.get(node)?.endSinceMs ?? sinceMs);
-    return this.#core.nowMs - newestMs - HEAD_START_MS;
+    const log = this.#logs.get(node);
+    if (log === undefined || node === this.#core.site.site) return Number.POSITIVE_INFINITY;
+    return this.#core.nowMs - Math.max(sinceMs, log.endSinceMs) - HEAD_START_MS;
   }
 
   delete(key: string, dots: readonly Dot[]): boolean {
+    if (isClusterReceipt(key)) return this.#drop(key, dots);
     const [first] = dots;
     return first !== undefined && this.#publish(`expired ${formatDot(first)}`, key, dots);
   }
@@ -54,7 +58,16 @@ export class SiteExpiries implements ExpiryRules {
   }
 
   afterDurable(call: () => void): void {
-    this.#waiting = call;
+    if (this.#pending === 0) this.#core.state.batch.onDurable(call);
+    else this.#waiting = call;
+  }
+
+  /** Every worker has these receipts, and drops its own. A device needs no notice of that. */
+  #drop(key: string, dots: readonly Dot[]): boolean {
+    const { state } = this.#core;
+    const before = state.container(key);
+    state.setContainer(key, before, afterOperation(before, dots, undefined));
+    return true;
   }
 
   #publish(id: string, key: string, dots: readonly Dot[]): boolean {

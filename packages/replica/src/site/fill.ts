@@ -21,6 +21,7 @@ import { State } from "../state/state.js";
 import type { Batch, Range, Store } from "../store.js";
 import { clusterOfOne } from "./config.js";
 import type { PartRange, SiteConfig } from "./io.js";
+import { isClusterReceipt } from "./origin.js";
 import {
   checkPatterns,
   clockOf,
@@ -197,7 +198,8 @@ export class StoreFiller {
   }
 
   /**
-   * Whether an entry belongs to the wanted parts. If so, counts it.
+   * Whether an entry belongs to the wanted parts. If so, counts it. Every copy has the receipts of
+   * a cluster, so they come from the first.
    * @param after `undefined` if it is deleted
    */
   #take(copy: Copy, storeKey: Uint8Array, before?: Uint8Array, after?: Uint8Array): boolean {
@@ -207,7 +209,10 @@ export class StoreFiller {
     const name = isContainer ? storeKey.subarray(1) : INDEXES.has(table) && (after ?? before);
     if (!name) return false;
     const key = fromUtf8(name);
-    if (!copy.wanted.has(partOfKey(key, this.#config.parts))) return false;
+    const isWanted = isClusterReceipt(key)
+      ? copy === this.#copies[0]
+      : copy.wanted.has(partOfKey(key, this.#config.parts));
+    if (!isWanted) return false;
     const added = Number(after !== undefined) - Number(before !== undefined);
     if (table === Table.deletes) this.#counts.deletes += added;
     if (!isContainer) return true;

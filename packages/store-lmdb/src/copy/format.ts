@@ -78,7 +78,27 @@ export async function* readCopy(
   onNewer?: (format: number) => void,
 ): AsyncGenerator<Batch, void> {
   const input = new Input(source);
-  const seed = parseHeader(await input.takeLine(), onNewer);
+  yield* recordsOf(input, parseHeader(await input.takeLine(), onNewer).seed);
+}
+
+/**
+ * A copy with other records, which must fit its format.
+ *
+ * @throws CopyError as {@link readCopy} does. The new copy then has no end
+ */
+export async function* rewriteCopy(
+  source: AsyncIterable<Uint8Array>,
+  rewrite: (records: AsyncIterable<Batch>) => AsyncIterable<Batch>,
+): AsyncGenerator<Uint8Array, void> {
+  const input = new Input(source);
+  const { seed, version } = parseHeader(await input.takeLine());
+  const writer = new CopyWriter();
+  yield writer.header(version);
+  for await (const record of rewrite(recordsOf(input, seed))) yield writer.record(record);
+  yield writer.end(version);
+}
+
+async function* recordsOf(input: Input, seed: number): AsyncGenerator<Batch, void> {
   for (let number = 1; ; number++) {
     const head = await input.peek(HEAD_BYTES);
     const bytes = announcedBytes(head, 0, seed);
@@ -91,7 +111,10 @@ export async function* readCopy(
   }
 }
 
-function parseHeader(line: string, onNewer?: (format: number) => void): number {
+function parseHeader(
+  line: string,
+  onNewer?: (format: number) => void,
+): { readonly seed: number; readonly version: number } {
   let header: { format?: unknown; version?: unknown; seed?: unknown } = {};
   try {
     header = Object(JSON.parse(line)) as typeof header;
@@ -106,7 +129,7 @@ function parseHeader(line: string, onNewer?: (format: number) => void): number {
       `the copy has format ${String(version)}, but this version reads only up to ${versionMax}`,
     );
   if (!Number.isSafeInteger(seed)) throw new CopyError("the header of the copy is damaged");
-  return seed as number;
+  return { seed: seed as number, version: version as number };
 }
 
 function batchOf(image: Buffer, record: RecordHead): Batch {

@@ -28,7 +28,7 @@ export default class SiteInit extends VcCommand {
     "--json":
       '{"site", "id", "parts", "patterns"?, "steps": [{"name", "what", "state", "replicas"}], "warnings": [{"code", "message", "hint"}], "unchecked"?: {"message", "hint"}, "next"}; next is the command that starts a worker. state is "exists", "created" or "changed", and with --dry-run "missing" or "outdated"',
   };
-  static override related = ["serve", "doctor", "site migrate"];
+  static override related = ["serve", "doctor", "site move"];
   static override flags = {
     ...connectionFlags,
     ...siteFlag,

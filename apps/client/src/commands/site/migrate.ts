@@ -39,7 +39,7 @@ interface RecordFlags {
 export default class SiteMigrate extends VcCommand {
   static override summary = "Copy the keys of a cluster into a site.";
   static override description =
-    "It copies all keys, with their conflicts, TTLs and authors, and then compares both sides. Applications can keep using the cluster. Each later run copies what has changed since, including deletes: repeat it until little is left, and once more after your applications have moved to the site. A key that has changed on both sides becomes a conflict. If the command stops, run it again to resume.";
+    "It copies all keys, with their conflicts, TTLs and authors, and then compares both sides. Services can keep using the cluster. If it has devices of apps, use vc site move instead. Each later run copies what has changed since, including deletes: repeat it until little is left, and once more after your applications have moved to the site. A key that has changed on both sides becomes a conflict. If the command stops, run it again to resume.";
   static override examples = examples({
     "Copy the keys of a cluster on this machine into a site":
       "vc site migrate --from localhost:9990 localhost:9980 localhost:9999 --to localhost:9970",
@@ -58,7 +58,7 @@ export default class SiteMigrate extends VcCommand {
     "--json":
       '{"site", "copied", "deleted", "conflicts", "same", "changed", "numbers", "rejected", "keys": {"changed": [keys], "conflicts": [keys], "numbers": [keys]}, "errors": [{"key", "message"}], "notes", "record"}; the seven numbers are numbers of keys, and the lists have the first 20. same: equal on both sides. changed: other values in the site, because clients changed them there. numbers: integers copied as ordinary values',
   };
-  static override related = ["site init", "export", "import"];
+  static override related = ["site move", "site init", "export", "import"];
   static override flags = {
     from: Flags.string({ ...SIDE, description: "servers of the cluster, or a config file" }),
     to: Flags.string({ ...SIDE, description: "workers of the site, or a config file" }),

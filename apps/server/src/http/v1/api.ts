@@ -9,6 +9,7 @@ import { BYTES } from "./content.js";
 import { eraseUser } from "./erase.js";
 import { addToCounter, deleteKey, readKey, updateKey } from "./keys.js";
 import { listKeys } from "./listing.js";
+import { closeForMove, moveState } from "./move.js";
 import { openApi } from "./openapi.js";
 import { PROBLEM_TYPE, problemOf } from "./problem.js";
 import { jsonReply, type PublicRoute, publicRoute } from "./route.js";
@@ -70,6 +71,8 @@ const routes: readonly PublicRoute[] = [
   eraseUser,
   listSpaces,
   removeFromSpaces,
+  moveState,
+  closeForMove,
 ];
 
 /** These reach the data of all users, and no page needs them. */
@@ -77,6 +80,7 @@ const NOT_FOR_PAGES = new Set([
   "/v1/backup",
   "/v1/backup/saved",
   "/v1/erase",
+  "/v1/move",
   "/v1/spaces",
   "/v1/spaces/remove",
 ]);

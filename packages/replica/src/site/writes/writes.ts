@@ -11,7 +11,12 @@ import {
   type UpdateRequest,
   type Writer,
 } from "@vclock/protocol";
-import { partOfKey, receiptKeyIn, type WriteRequest } from "@vclock/protocol/internal";
+import {
+  partOfKey,
+  receiptKeyIn,
+  receiptPrefix,
+  type WriteRequest,
+} from "@vclock/protocol/internal";
 import { assert } from "../../assert.js";
 import { nameOfNode } from "../../config.js";
 import {
@@ -29,6 +34,7 @@ import { type Cost, costOf, excessOfQuota, quotaOf } from "../../requests/quota.
 import {
   decide,
   type NewReceipt,
+  findRepeat,
   fingerprintOf,
   receiptAt,
   repeated,
@@ -247,8 +253,11 @@ export class SiteWrites implements Publisher {
     const { state, site } = this.#core;
     const part = partOfKey(request.key, site.parts);
     const key = receiptKeyIn(writer.id, part, site.parts.count);
+    // A cluster that has moved here may have applied the request, whatever parts its keys are in.
     const decided =
-      this.#faultOfParts(request) ?? decide(this.#core, key, request, writer, authorOf(waiting));
+      findRepeat(this.#core, receiptPrefix(writer.id), request, writer) ??
+      this.#faultOfParts(request) ??
+      decide(this.#core, key, request, writer, authorOf(waiting));
     if ("code" in decided) this.#table.fail(waiting, this.#refusalOf(decided));
     else if ("receipt" in decided && decided.isIn(state.durable.clock))
       this.#confirm(waiting, repeated(this.#core, request, decided.receipt));
