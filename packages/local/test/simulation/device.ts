@@ -24,6 +24,7 @@ export class Device {
   isFull = false;
   /** Whether its user has ever lacked the permission for `b/`. */
   wasDenied = false;
+  readonly pausedAfterLoss: Set<string> = new Set();
   readonly #world: World;
   #entries = memoryStorage();
   #backup: { entries: DeviceStorage; bySerial: Map<number, Made>; offsetMs: number } | undefined;

@@ -1,5 +1,5 @@
 /** `VC_OUTAGE_SEEDS=1000-1999` runs other seeds. @see SPEC.md D-21 */
-import { it } from "vitest";
+import { expect, it } from "vitest";
 import { Reach } from "../../src/device/machine/reach.js";
 import { Puller } from "../../src/device/machine/puller.js";
 import { union } from "../../src/device/meta.js";
@@ -9,13 +9,14 @@ import type { Edge } from "./edge.js";
 import { drain, finish } from "./finish.js";
 import { fail } from "./history.js";
 import { simulateDevices } from "./run.js";
-import { expectCanary, testSeeds } from "./seeds.js";
+import { expectCanary, runSeeds, testSeeds } from "./seeds.js";
 import type { Tab } from "./tab.js";
 import type { World } from "./world.js";
 
 const RANDOM: Canary = { needs: ["outages"] };
 const BESIDE: Canary = { ...RANDOM, steps: 0, scene: checkBeside };
 const RESTORED: Canary = { ...RANDOM, steps: 0, scene: checkRestored };
+const ROLLBACK: Canary = { ...RANDOM, steps: 0, scene: checkRollback };
 const variable = "VC_OUTAGE_SEEDS";
 
 async function add(world: World, edge: Edge, all: readonly Device[], user: string) {
@@ -65,6 +66,25 @@ async function checkRestored(world: World, edge: Edge, all: readonly Device[]): 
   await finish(world, edge, all);
 }
 
+/** The site loses Ann's edit of `b/`, and starts again without the worker of that prefix. */
+async function checkRollback(world: World, edge: Edge, all: readonly Device[]): Promise<void> {
+  const { servers, history } = world;
+  const { tab } = await add(world, edge, all, "ann");
+  servers.backUp();
+  await tab().replace("b/1");
+  await drain(world, edge, all);
+  history.hasLoss = history.hidesReceipts = true;
+  servers.goBack("rollback");
+  edge.outages?.down.set("ann", "b/");
+  if (await world.run(60_000, () => tab().engine.state.meta.resets > 0))
+    fail("reset", "a device resets without one of its prefixes");
+  await finish(world, edge, all);
+  if (tab().engine.state.meta.resets === 0) fail("reset", "the rollback goes unnoticed");
+}
+
+testSeeds("a reset waits for all prefixes", { variable, long: "1-3", full: "1-30" }, (seed) =>
+  simulateDevices(seed, ROLLBACK),
+);
 testSeeds("workers go down", { variable, long: "1-4", full: "1-300" }, (seed) =>
   simulateDevices(seed, RANDOM),
 );
@@ -74,6 +94,10 @@ testSeeds("the other prefixes go on", { variable, long: "1-3", full: "1-30" }, (
 testSeeds("a restored device waits for receipts", { variable, long: "1-3", full: "1-30" }, (seed) =>
   simulateDevices(seed, RESTORED),
 );
+
+it("an edit stays shown if its user signs in while the worker is down", async () => {
+  expect((await runSeeds(763, 1, (seed) => simulateDevices(seed, RANDOM))).failures).toEqual([]);
+});
 
 const staysCopied: Canary = {
   step: (delta) => {
@@ -86,7 +110,7 @@ const asksForAll = patch(Reach, "among", () => (prefixes: readonly string[]) => 
 const trustsAnyReceipts = patch(Puller, "leftOut", () => () => []);
 
 it.each([
-  ["the cut claims a paused prefix", "divergence|order|lost edit", 1, RANDOM, staysCopied],
+  ["the cut claims a paused prefix", "divergence|order|lost edit", 6, RANDOM, staysCopied],
   ["pulls ask for unreachable prefixes", "stuck", 3, BESIDE, asksForAll],
   ["a push does not wait for its part's receipts", "applied twice", 6, RESTORED, trustsAnyReceipts],
 ])("finds the canary: %s", { timeout: 1_200_000 }, (_fault, check, first, scene, canary) =>

@@ -60,6 +60,7 @@ export interface Host {
   readonly known: Set<Made>;
   readonly bySerial: Map<number, Made>;
   readonly increments: number[];
+  readonly pausedAfterLoss: Set<string>;
 }
 
 export class Tab {
@@ -262,7 +263,7 @@ export class Tab {
       history.hasLoss = true;
     }
     this.#resets = meta.resets;
-    if (meta.paused?.length) history.count("paused prefix");
+    this.#notePaused();
     const view = this.#viewOf(
       Array.from(rows, ([key]) => key).filter((key) => isWithin(engine.prefixes, key)),
     );
@@ -272,6 +273,7 @@ export class Tab {
         return true;
       const isRevoked =
         device.wasDenied && made.key.startsWith("b/") && !meta.copied.includes("b/");
+      if (isWithin([...device.pausedAfterLoss], made.key)) return true;
       const isDropped = !isWithin(engine.prefixes, made.key) || isRevoked;
       return isDropped || (made.ttl !== undefined && device.aheadMs !== 0) || this.#isUnsure(made);
     };
@@ -283,6 +285,20 @@ export class Tab {
     );
     this.#outcomes.check(history, this.#state);
     this.view = view;
+  }
+
+  /** The versions of a paused prefix prove no rollback, which is a limit of D-21. */
+  #notePaused(): void {
+    const { history } = this.#world;
+    const { user, pausedAfterLoss } = this.device;
+    for (const { prefix } of this.#state.meta.paused ?? []) {
+      history.count("paused prefix");
+      if (!history.hasLoss) continue;
+      history.count("limit: a prefix that is paused after a loss");
+      pausedAfterLoss.add(prefix);
+      for (const made of history.edits)
+        if (made.user === user && made.key.startsWith(prefix)) made.isForfeit = true;
+    }
   }
 
   /**

@@ -6,7 +6,7 @@
  */
 import type { ChangesReply, ChangesRequest } from "@vclock/protocol";
 import { needsOtherWorker } from "../failure.js";
-import { listActivePrefixes, sessionOf, listWantedPrefixes } from "../meta.js";
+import { listActivePrefixes, type Refused, sessionOf, listWantedPrefixes } from "../meta.js";
 import { allow, isWorthRetrying, refuse, revoke } from "../prefixes.js";
 import type { StateChanges, Failure } from "../state.js";
 import type { Answer } from "../network/connection.js";
@@ -18,7 +18,9 @@ const RETRY_MS = 600_000;
 /** A server may not have heard of a new member yet. The pause for a scope doubles from here. */
 const SCOPE_RETRY_MS = 1_000;
 /** The pause before it asks again about a denied prefix whose worker is down. */
-const WORKER_RETRY_MS = 60_000;
+const WORKER_RETRY_MS = 15_000;
+/** How long it waits for that worker. `synced` and the first push wait meanwhile. */
+const WORKER_WAIT_MS = 2_500;
 
 /**
  * Its states, and the fields that show them:
@@ -100,6 +102,8 @@ export class Access {
     this.#isBusy = true;
     const hasScope = group.some((prefix) => this.#isInScope(prefix));
     const session = hasScope && !this.#isBehind ? sessionOf(meta) : undefined;
+    const { timeoutMs } = this.#core.config;
+    const isBrief = connection.parts.count > 1 && !this.blocksPulls;
     this.#connector.ask<ChangesReply>(
       { ...probe(meta.writer, group), session },
       {
@@ -107,6 +111,7 @@ export class Access {
         isProbe: true,
         done: (answer) => this.#answered(group, answer),
       },
+      isBrief ? Math.min(timeoutMs, WORKER_WAIT_MS) : timeoutMs,
     );
   }
 
@@ -114,19 +119,30 @@ export class Access {
     const isDenied = answer.type === "error" && answer.failure.detail === "no-permission";
     if (answer.type === "reply") return this.#decide((delta) => allow(delta, group));
     if (isDenied && group.length === 1) return this.#deny(group[0] as string, answer);
+    if (answer.type === "error" && needsOtherWorker(answer.failure)) return this.#postpone(group);
     this.#isBehind ||=
       answer.type === "error" && ["VC_BEHIND", "VC_LOST"].includes(answer.failure.code);
     this.#isBusy = false;
     const half = Math.floor(group.length / 2);
     if (isDenied) this.#groups.splice(0, 1, group.slice(0, half), group.slice(half));
-    else if (answer.type === "error" && needsOtherWorker(answer.failure)) this.#postpone();
     else if (answer.type === "error") this.#backoff.fail();
   }
 
-  /** The group must not hold up the other prefixes. If a pull is denied, it is checked again. */
-  #postpone(): void {
-    this.#groups.shift();
-    this.#retryAtMs = Math.min(this.#retryAtMs, this.#core.nowMs + WORKER_RETRY_MS);
+  /**
+   * A group whose worker is down must not hold up the others. If a pull is denied, it is checked
+   * again.
+   *
+   * A prefix that was denied before Ann signed in is left to the pulls, too. Otherwise her edit
+   * there could arrive before the next check, and would vanish from her screen until then (D-6).
+   */
+  #postpone(group: readonly string[]): void {
+    const { meta, nowMs } = this.#core;
+    this.#retryAtMs = Math.min(this.#retryAtMs, nowMs + WORKER_RETRY_MS);
+    const isOpen = ({ prefix, state, isRevoked }: Refused): boolean =>
+      group.includes(prefix) && state === "denied" && !isRevoked && !this.#isInScope(prefix);
+    const open = this.#connector.isSignedIn ? meta.refused.filter(isOpen) : [];
+    const prefixes = open.map(({ prefix }) => prefix);
+    this.#decide((delta) => allow(delta, prefixes));
   }
 
   /**
