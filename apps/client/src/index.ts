@@ -37,6 +37,7 @@ import SiteInit from "./commands/site/init.js";
 import SiteMigrate from "./commands/site/migrate.js";
 import SiteMove from "./commands/site/move.js";
 import SiteRestore from "./commands/site/restore.js";
+import SiteRetire from "./commands/site/retire.js";
 import Spaces from "./commands/spaces.js";
 import Status from "./commands/status.js";
 import Trace from "./commands/trace.js";
@@ -86,6 +87,7 @@ export const COMMANDS: Readonly<Record<string, Command.Class>> = {
   "site migrate": SiteMigrate,
   "site backup": SiteBackup,
   "site restore": SiteRestore,
+  "site retire": SiteRetire,
   shell: Shell,
   ask: Ask,
 };

@@ -4,6 +4,7 @@ import { type Attempts, isNoStream } from "./attempts.js";
 import { type Nats, natsAt } from "./connection.js";
 import { describe, keepingAll, parseDescription, streamOf } from "./names.js";
 import type { Log } from "./log-options.js";
+import { isClosed } from "./retire/closed-copy.js";
 import type { Warning } from "./warnings.js";
 
 /** The names of the sites whose logs a site copies. */
@@ -32,6 +33,8 @@ export interface Copier {
    * does not answer.
    */
   readonly active: number;
+  /** Whether it has retired this site, and so copies nothing more. */
+  readonly hasRetired?: boolean;
 }
 
 /**
@@ -56,8 +59,9 @@ export async function copiersOf(nats: Nats, { name, site, stream }: Log): Promis
     try {
       const { streams } = (await natsAt(nats, prefix)).manager;
       const { config, state, mirror } = await streams.info(streamOf(name, other));
+      const copy = { last: state.last_seq, active: mirror?.active ?? -1 };
       if (parseDescription(config.description)?.site === site)
-        return [{ name: other, last: state.last_seq, active: mirror?.active ?? -1 }];
+        return [{ name: other, ...copy, hasRetired: isClosed(config) }];
     } catch (error) {
       isSure = isNoStream(error);
     }
@@ -106,8 +110,9 @@ export async function setCopier(
 export async function sitesIn({ streams }: JetStreamManager): Promise<readonly string[]> {
   const sites: string[] = [];
   for await (const { config } of streams.list()) {
-    const isLog = config.mirror === undefined && parseDescription(config.description);
-    if (isLog) sites.push(config.name.slice(streamOf("").length));
+    const name = config.name.slice(streamOf("").length);
+    // The name of a copy has two sites.
+    if (!name.includes("_") && parseDescription(config.description)) sites.push(name);
   }
   return sites;
 }

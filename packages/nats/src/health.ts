@@ -6,6 +6,7 @@ import type { Nats } from "./connection.js";
 import { type Copier, copiersOf, unreadCopies } from "./copies.js";
 import { LOST_LOG_HINT } from "./errors.js";
 import { BUCKET, parseDescription } from "./names.js";
+import { isClosed, recordedEnd } from "./retire/closed-copy.js";
 import { askServers } from "./servers.js";
 import type { Log } from "./log-options.js";
 import { accountStorage, storageWarnings } from "./storage.js";
@@ -58,6 +59,8 @@ export interface CopyHealth {
 
 /** The other site sends at least a heartbeat every second. */
 const SILENT_MS = 5_000;
+const RETURNED_URL =
+  "https://github.com/vclock/vclock/blob/main/docs/operate/several-sites.md#if-a-retired-site-returns";
 
 /** Answers within seconds, whatever is wrong. */
 export async function healthOf(nats: Nats, logs: readonly Log[]): Promise<SiteHealth> {
@@ -100,6 +103,9 @@ export async function healthOf(nats: Nats, logs: readonly Log[]): Promise<SiteHe
       .filter((_, at) => infos[at] === undefined)
       .map((log) => unavailable(log, lost.has(log))),
     ...health.logs.filter(({ name }) => own?.copiers?.[name] !== null).flatMap(logWarnings),
+    ...found
+      .filter(({ log }) => log !== logs[0])
+      .flatMap(({ log, info }) => halfRetired(log, info)),
     ...(await unreadCopies(manager, logs).catch(() => [])),
     ...copiers.flatMap((copier) => holding(copier, logs[0] as Log)),
     ...found.flatMap((each) => unpurgeable(each.info)),
@@ -173,9 +179,20 @@ function unpurgeable({ config }: StreamInfo): Warning[] {
   return [{ code: "old-snapshots", message, hint }];
 }
 
-function holding({ name, active }: Copier, own: Log): Warning[] {
+function halfRetired({ name }: Log, { config }: StreamInfo): Warning[] {
+  if (!isClosed(config) || recordedEnd(config) !== undefined) return [];
+  const message = `site ${name} is not completely retired, so some of its updates may be missing here`;
+  return [{ code: "copy-behind", message, hint: `run vc site retire ${name} again` }];
+}
+
+function holding({ name, active, hasRetired }: Copier, own: Log): Warning[] {
+  if (hasRetired) {
+    const message = `site ${name} has retired site ${own.name}, so updates that are made here reach no other site`;
+    const hint = `move the clients to another site, and stop this one: ${RETURNED_URL}`;
+    return [{ code: "copy-behind", isRetired: true, message, hint }];
+  }
   if (active >= 0 && millis(active) < SILENT_MS) return [];
   const message = `site ${name} has stopped copying the log of site ${own.name}, which keeps all entries for it and grows`;
-  const hint = `restore the connection. If the site is gone for good, run vc site init for site ${own.name} with --drop ${name}`;
+  const hint = `restore the connection. If the site is gone for good, run vc site retire ${name}`;
   return [{ code: "copy-behind", message, hint }];
 }

@@ -9,9 +9,10 @@ import { millis } from "@nats-io/transport-node";
 import { isLost } from "@vclock/replica/internal";
 import { sequenceOf, type Stamp } from "@vclock/replica/site";
 import { LogRewoundError } from "./errors.js";
-import { logSubjects, parseDescription } from "./names.js";
+import { logSubjects, parseDescription, streamOf } from "./names.js";
 import { Puller } from "./puller.js";
 import { dropsEntries, unlimit } from "./retention.js";
+import { isClosed, recordedEnd } from "./retire/closed-copy.js";
 import type { Log, LogSetup } from "./log-options.js";
 
 /**
@@ -77,12 +78,16 @@ export class History {
     if (parseDescription(info.config.description)?.site !== site)
       throw new LogRewoundError(stream, this.newest.sequence, end);
     if (dropsEntries(info)) await unlimit(this.#setup.nats.manager, info);
+    const isCopy = stream !== streamOf(this.#log.name);
+    const isGrowing = isCopy && recordedEnd(info.config) === undefined;
+    // The last entries of a lost site were appended to each copy anew, so their times differ.
+    const hasTimes = !isCopy || !isClosed(info.config);
     for (const bookmark of [this.newest, ...this.#stored]) {
       const { sequence, timeMs } = bookmark;
       // A copy that was restored catches up by itself.
-      if (sequence > end && info.config.mirror !== undefined) continue;
+      if (sequence > end && isGrowing) continue;
       if (sequence > end && !this.#staysShort(info)) throw new Error(`${stream} is behind`);
-      const isThere = timeMs !== undefined && sequence >= first && sequence <= end;
+      const isThere = hasTimes && timeMs !== undefined && sequence >= first && sequence <= end;
       const foundMs = isThere ? await this.#timeOf(sequence) : undefined;
       if (isLost(bookmark, end, foundMs)) throw new LogRewoundError(stream, sequence, end);
     }

@@ -35,6 +35,9 @@ import {
   streamOf,
 } from "./names.js";
 import { isLimited, unlimit } from "./retention.js";
+import { isClosed, recordedEnd } from "./retire/closed-copy.js";
+import { inherit, retiredAt, retiredName } from "./retire/inherit.js";
+import type { Survivor } from "./retire/survivors.js";
 import { askServers } from "./servers.js";
 import { checkServers, type Unchecked, type Warning } from "./warnings.js";
 
@@ -263,9 +266,12 @@ class Plan {
         },
       );
     }
-    for (const third of await copiedBy(site, manager, this.#attempt)) this.needed.set(third, site);
+    const retired = await this.#inherit(name, { name: site, nats: await natsAt(this.#nats, api) });
+    for (const third of await copiedBy(site, manager, this.#attempt))
+      if (!retired.includes(third)) this.needed.set(third, site);
     const stream = streamOf(site, name);
     const found = await this.#find(this.#nats.manager, stream);
+    if (found !== undefined && isClosed(found.info.config)) throw retiredName(site, name);
     if (found !== undefined && found.site !== origin.site) {
       throw new SiteMismatchError(`${stream} is a copy of an earlier log of site ${site}`, {
         hint: `delete the stream ${stream}, and run this again`,
@@ -279,6 +285,28 @@ class Plan {
       description: describe({ ...origin, copiers: undefined }),
       mirror,
     });
+  }
+
+  /**
+   * Copies the logs of the sites that another one has retired. That comes before the copy of its
+   * own log, so that no worker reads the one without the others.
+   *
+   * @returns their names
+   */
+  async #inherit(name: string, source: Survivor): Promise<string[]> {
+    const retired = await retiredAt(source);
+    if (retired.some((log) => log.name === name)) throw retiredName(name, source.name);
+    for (const log of retired) {
+      const stream = streamOf(log.name, name);
+      const info = await this.#info(this.#nats.manager, stream);
+      const create = (replicas: number) =>
+        inherit({ name, nats: this.#nats }, source, log, replicas);
+      const isHalfDone = info && isClosed(info.config) && recordedEnd(info.config) === undefined;
+      const change = isHalfDone ? () => create(info.config.num_replicas) : undefined;
+      const what = `copy of the log of the retired site ${log.name}`;
+      await this.#ensure(what, info, stream, create, change);
+    }
+    return retired.map((log) => log.name);
   }
 
   async drop(name: string, other: string, { site }: Description): Promise<void> {

@@ -12,3 +12,4 @@ export {
   type MovingCluster,
 } from "./backup/move.js";
 export { restoreSite } from "./backup/restore.js";
+export { type Retired, retireSites } from "./retire/retire.js";

@@ -17,6 +17,7 @@ import type { History } from "./history.js";
 import type { LogWriter, Outcome } from "./log-writer.js";
 import { entrySubject } from "./names.js";
 import { reaches, type Reader, STALL_MS } from "./reader.js";
+import { recordedEnd } from "./retire/closed-copy.js";
 import { dropsEntries } from "./retention.js";
 import type { Log, LogSetup } from "./log-options.js";
 
@@ -95,6 +96,8 @@ export class LogEndProbe {
     this.#first = info?.state.first_seq ?? this.#first;
     // A new consumer makes the reader check the log.
     if (info !== undefined && dropsEntries(info)) reader.restart();
+    const last = info && recordedEnd(info.config);
+    if (last !== undefined) put({ type: "ended", site: log.site, last });
     if (writer === undefined || info === undefined) return info;
     if (info.state.last_seq < sequence) reader.restart();
     put({ type: "batches", bytesMax: batchBytesMax(nats, info.config) });

@@ -19,6 +19,7 @@ import {
 import { Requests } from "./requests.js";
 import { guardLogs, type Retention } from "./retention.js";
 import type { Log, LogOptions } from "./log-options.js";
+import { isClosed } from "./retire/closed-copy.js";
 import { SiteLog } from "./site-log.js";
 import { Snapshots } from "./snapshots.js";
 import { refusing } from "./storage.js";
@@ -167,8 +168,11 @@ export class Site {
   }
 
   /** The snapshots of the site that writes a log. Requests fail if that site cannot be reached. */
-  async snapshotsOf({ site, stream }: Log): Promise<Pick<Snapshots, "list" | "load">> {
+  async snapshotsOf({ site, name, stream }: Log): Promise<Pick<Snapshots, "list" | "load">> {
     const { config } = await this.#nats.manager.streams.info(stream);
+    // Snapshots of a retired site may have entries after the end of its log.
+    if (site !== this.id && isClosed(config))
+      throw new SiteMissingError(`site ${name} was retired`);
     const nats = await natsAt(this.#nats, config.mirror?.external?.api);
     return new Snapshots(nats, site, (once) => once());
   }

@@ -39,6 +39,8 @@ export interface Warning {
    * `storage-full`: NATS is `refusing` updates.
    */
   readonly reason?: "setting" | "refusing";
+  /** With `copy-behind`: another site has retired this one, and takes no more of its updates. */
+  readonly isRetired?: true;
   /** What is wrong, for people. */
   readonly message: string;
   /** What to do. */

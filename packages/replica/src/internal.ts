@@ -12,6 +12,7 @@ export { allPartsRecord, inheritedRecord } from "./site/origin.js";
 export { readParts } from "./site/parts-record.js";
 export { isLost } from "./site/bookmarks.js";
 export { clockOfCopy, hasChangesIn, skipEntries } from "./site/trimming/lost-entries.js";
+export { planEnd, type Repair, type SurvivingCopy } from "./site/trimming/lost-log.js";
 export { removable } from "./site/trimming/removable.js";
 export { lowestLimit } from "./state/format-limit.js";
 export { FORMATS } from "./state/layout/format.js";

@@ -40,6 +40,8 @@ export interface WorkerLog {
    * copy.
    */
   readonly lacks?: readonly string[];
+  /** The names of the sites for whose updates the next entry waits. */
+  readonly blockedBy?: readonly string[];
   /** Since when the log has not answered; left out if it never did. */
   readonly silentMs?: number;
 }
@@ -55,12 +57,15 @@ export interface NatsHealth {
     readonly name: string;
     /** The servers that have the log besides the leader. */
     readonly replicas: readonly unknown[];
+    /** For a mirror of another site's log: since when that is silent, unless it always was. */
+    readonly copy?: { readonly silentMs?: number };
   }[];
   readonly warnings: readonly {
     readonly code: string;
     readonly message: string;
     readonly hint: string;
     readonly reason?: string;
+    readonly isRetired?: boolean;
   }[];
   readonly unchecked?: { readonly message: string; readonly hint: string };
 }

@@ -85,6 +85,7 @@ const OTHER_COMMANDS: ReadonlyMap<string, readonly string[]> = new Map([
   ["site migrate", []],
   ["site move", [...SITE, ...CLIENT, "http-ports"]],
   ["site restore", [...SITE.filter((flag) => flag !== "site"), "config"]],
+  ["site retire", [...SITE, "config"]],
   ["status", CLIENT],
   ["trace", CLIENT],
   ["users", [...CLIENT, "server", "http-ports"]],

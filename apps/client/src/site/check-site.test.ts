@@ -66,6 +66,26 @@ describe("workers of a site", () => {
     ]);
   });
 
+  it("report a log that waits only if the site that it waits for sends nothing", () => {
+    const waitingFor = (site: string, copy?: { silentMs?: number }) => {
+      const logs = [LOG, { ...LOG, name: "ap", lag: 20_000, blockedBy: [site] }];
+      const nats = {
+        addresses: ["a"],
+        logs: [{ name: site, replicas: [], ...(copy && { copy }) }],
+      };
+      const found = complaints(siteOf(0, 63, { logs, nats: { ...nats, warnings: [] } }));
+      return found.map(({ verdict, hint }) => (verdict === "problem" ? hint : verdict));
+    };
+    const retire =
+      "The wait ends when us is back. If it is gone for good:  vc site retire us --nats a --site eu";
+    for (const copy of [{ silentMs: 9_000 }, {}, undefined])
+      expect(waitingFor("us", copy)).toEqual([retire]);
+    expect([waitingFor("us", { silentMs: 900 }), waitingFor("eu")]).toEqual([
+      ["warning"],
+      ["warning"],
+    ]);
+  });
+
   it.each([
     ["a free place in the list", [siteOf(0, 31)], "32 to 63", "--worker 2/2"],
     [

@@ -13,6 +13,7 @@ import { asSentence } from "../base/failure.js";
 import type { ClusterState, UpServer } from "../status/status.js";
 import { commandLine, type Call } from "../cli/suggestions.js";
 import { serverOfNode } from "../cli/report.js";
+import { blockedLogs } from "./blocked-logs.js";
 import { flagsOf, howToServe, type List } from "./missing-parts.js";
 import { fullStore, lostNats, workersIn } from "../status/workers.js";
 
@@ -68,10 +69,12 @@ function checkSite(
   };
   // A lost connection to NATS causes all other problems, and keeps workers from starting.
   if (lost !== undefined) return [withoutNats(lost), ...checkParts()];
+  const blocked = blockedLogs(reports, call);
   return [
     ...checkParts(),
+    ...blocked,
     // A full log gets no new entries, so report it as full, not as silent.
-    ...(full ? [said("problem", "logs", full)] : logs(workers)),
+    ...(full ? [said("problem", "logs", full)] : logs(workers, blocked.length > 0)),
     ...missingCopies(name, reports, call),
     ...retention(name, reports),
     ...nats(reports, full !== undefined),
@@ -121,7 +124,8 @@ function missingCopies(site: string, reports: readonly WorkerSite[], call: Call)
   });
 }
 
-function logs(workers: readonly UpServer[]): Finding[] {
+/** @param isBlocked whether a log that waits was already reported, which explains its lag */
+function logs(workers: readonly UpServer[], isBlocked: boolean): Finding[] {
   const all = workers.flatMap(({ name, site }) =>
     (site?.logs ?? []).map((log) => ({ name, log, nats: site?.nats })),
   );
@@ -146,12 +150,12 @@ function logs(workers: readonly UpServer[]): Finding[] {
         : "Check the servers of NATS, and the connection to them.";
       return [finding.problem("logs", message, hint)];
     }
-    if (lag <= FAR_BEHIND) return [];
+    if (lag <= FAR_BEHIND || isBlocked) return [];
     const message = `${name} has still to read ${count(lag, "entry", "entries")} of the log of site ${site}.`;
     const hint = "If this number grows, start more workers with smaller shares.";
     return [finding.warning("logs", message, hint)];
   });
-  if (found.length > 0) return found;
+  if (found.length > 0 || isBlocked) return found;
   const most = Math.max(0, ...all.map(({ log }) => log.lag));
   const behind = most === 0 ? "" : `, except for the last ${count(most, "entry", "entries")}`;
   return [finding.ok("logs", `Workers have read everything that has arrived${behind}`)];
@@ -186,7 +190,9 @@ function nats(reports: readonly WorkerSite[], isFull: boolean): Finding[] {
       // Deduplicate without the numbers, which differ because workers ask at different times.
       .map((warning) => [warning.message.replace(/(?:\b\d+ )?entries|^\d+ %/, ""), warning]),
   );
-  const found = [...warnings.values()].map((warning) => said("warning", "nats", warning));
+  const found = [...warnings.values()].map((warning) =>
+    said(warning.isRetired ? "problem" : "warning", "nats", warning),
+  );
   const unchecked = healths.find((health) => health.unchecked)?.unchecked;
   if (unchecked !== undefined) found.push(said("skipped", "nats", unchecked));
   return found.length === 0 && !isFull ? [finding.ok("nats", "NATS reports no problems")] : found;

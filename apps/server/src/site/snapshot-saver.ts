@@ -52,6 +52,11 @@ export class SnapshotSaver {
     this.#saving = this.#work(Number.POSITIVE_INFINITY);
   }
 
+  /** Saves a snapshot, however new the last one is. */
+  saveNow(): void {
+    this.#enqueue(() => this.#look(0));
+  }
+
   /** Trims the logs, and stops NATS from doing so by age. */
   async guard(): Promise<void> {
     try {
@@ -77,13 +82,17 @@ export class SnapshotSaver {
     await this.#end(0);
   }
 
+  /** Runs one task after the other, unless the worker stops. */
+  #enqueue(task: () => Promise<void>): void {
+    const run = () => (this.#untilMs === Number.POSITIVE_INFINITY ? task() : undefined);
+    this.#saving = this.#saving.then(run);
+  }
+
   async #work(ageMs: number): Promise<void> {
     const { everyMs } = this.#parts;
     await this.#look(ageMs);
     if (this.#untilMs !== Number.POSITIVE_INFINITY) return;
-    const next = (): void => {
-      if (this.#untilMs === Number.POSITIVE_INFINITY) this.#saving = this.#work(everyMs);
-    };
+    const next = (): void => this.#enqueue(() => this.#work(everyMs));
     const pauseMs = (everyMs / LOOKS) * (0.5 + Math.random());
     void this.guard().then(() => (this.#timer = setTimeout(next, pauseMs).unref()));
   }

@@ -73,6 +73,8 @@ export class Worker implements Incarnation {
   #isOver = false;
   /** Why copies of other sites' logs cannot be read any further. */
   readonly #gaps: string[] = [];
+  /** The logs of retired sites. */
+  readonly #ended = new Set<NodeId>();
   readonly #clocks = new SiteClocks();
 
   /** @throws InvalidConfigError, StoreError if the store cannot be used */
@@ -132,6 +134,7 @@ export class Worker implements Incarnation {
       stamps: storedStamps(this.store),
       now: edge.now,
       put: (input: SiteInput) => {
+        if (input.type === "ended") this.#noteEnd(input.site);
         if (input.type !== "epoch") this.loop.put(input);
         else this.#clocks.sawEntryAt(input.epochMs + edge.now());
       },
@@ -146,6 +149,15 @@ export class Worker implements Incarnation {
 
   skewsMs(): Record<string, number> {
     return this.#clocks.skewsMs();
+  }
+
+  /**
+   * If a site was just retired, another survivor may wait for its entries, which this site has
+   * trimmed. It can only use a snapshot that also covers what it has trimmed itself: a new one.
+   */
+  #noteEnd(log: NodeId): void {
+    if (!this.#ended.has(log) && this.#replica.isServing) this.#saver.saveNow();
+    this.#ended.add(log);
   }
 
   async #noteBack(): Promise<void> {

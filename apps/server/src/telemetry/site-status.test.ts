@@ -26,7 +26,9 @@ it("names the sites whose logs are missing", () => {
   };
   const parts = { count: 8, first: 0, last: 7 };
   const document = siteDocument({ name: "eu", id: eu, logs }, { parts, logs: [held] });
-  expect(document.logs).toEqual([{ ...log, site: us, name: "us", lacks: [asia] }]);
+  expect(document.logs).toEqual([
+    { ...log, site: us, name: "us", lacks: [asia], blockedBy: ["asia", "eu"] },
+  ]);
 });
 
 it("measures for how long another site was not heard", async () => {

@@ -2,6 +2,7 @@
 import type { NodeId } from "@vclock/clock";
 import type { Retention, SiteHealth } from "@vclock/nats";
 import type { ServerStatus } from "@vclock/protocol";
+import { nameOfNode } from "@vclock/replica";
 import type { LogStatus, SiteStatus } from "@vclock/replica/site";
 
 export interface SiteDocument {
@@ -49,6 +50,8 @@ export interface LogDocument extends Omit<LogStatus, "waitsFor"> {
    * read.
    */
   readonly lacks: readonly NodeId[];
+  /** The names of the sites for whose updates the next entry of this log waits. */
+  readonly blockedBy?: readonly string[];
 }
 
 /** The status of a server. Only workers have a `site`. */
@@ -69,6 +72,7 @@ export function siteDocument(
     name: nameOf(log.site),
     ...log,
     lacks: [...(waitsFor ?? [])].flatMap(([site]) => (isRead(site) ? [] : site)),
+    blockedBy: [...(waitsFor ?? [])].map(([site]) => nameOfNode(site)),
   }));
   return { name, id, parts, first, last, ...(patterns && { patterns }), logs: described };
 }

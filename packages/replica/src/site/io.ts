@@ -111,6 +111,8 @@ export type LogInput =
       readonly detail: "log-full";
       readonly message: string;
     }
+  /** The site that wrote this log was retired. No site has or gets an entry after `last`. */
+  | { readonly type: "ended"; readonly site: NodeId; readonly last: number }
   /**
    * The site's log takes batches of up to so many bytes from now on. With 0, as at the start, it
    * takes none.

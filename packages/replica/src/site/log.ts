@@ -14,6 +14,8 @@ export class Log {
   /** The newest entry that the log is known to have, and since when there is none newer. */
   end: number;
   endSinceMs: number;
+  /** If its site was retired: the counter after its last entry. No clock gets any further. */
+  counterMax: number = Number.POSITIVE_INFINITY;
   /** When the log was last looked at. */
   lookedMs: number | undefined;
   /** The entry that was last reported to wait. */

@@ -168,3 +168,20 @@ describe("a site that was created again (S-3)", () => {
     expect(sites.values("e1", "a")).toEqual(["late"]);
   });
 });
+
+it("an entry waits for all that is left of a retired site's log, and no more (S-17)", () => {
+  const sites = new Sites({ eu: ["e1"], us: ["u1"], ap: ["a1"] });
+  sites.heal();
+  sites.cut.add("us>ap");
+  for (const key of ["kept", "lost"]) sites.ask("u1", updateOf(key, "1"), "writeReply");
+  sites.mirrored.set("us>eu", 2);
+  sites.settle();
+  sites.ask("e1", updateOf("later", "1"), "writeReply");
+  sites.mirrored.set("eu>ap", 1);
+  sites.step("a1", { type: "ended", site: sites.log("us").id, last: 1 });
+  sites.settle();
+  expect(sites.values("a1", "later")).toEqual([]);
+  sites.mirrored.set("us>ap", 1);
+  sites.settle();
+  expect(["kept", "lost", "later"].flatMap((key) => sites.values("a1", key))).toEqual(["1", "1"]);
+});

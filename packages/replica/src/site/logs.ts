@@ -72,6 +72,11 @@ export class Logs {
     this.positionChecks.answered(site, last);
   }
 
+  /** A log gets no entry after `last`. @see SPEC.md S-17 */
+  ended(site: NodeId, last: number): void {
+    this.#known(site).counterMax = counterAfter(last);
+  }
+
   /** Applies every entry that has all that it depends on. */
   advance(): void {
     const { state } = this.#core;
@@ -132,7 +137,10 @@ export class Logs {
     const { clock } = this.#core.state.open;
     return entry.deps.filter((node, counter) => {
       if (node === site || clock.get(node) >= counter) return false;
-      return this.#logs.has(node) || !this.#isGone(node, site);
+      const log = this.#logs.get(node);
+      // If two sites are lost, the entries of one can depend on entries of the other that no
+      // survivor has. They wait for all that is left of that log, and no longer.
+      return log === undefined ? !this.#isGone(node, site) : clock.get(node) < log.counterMax;
     });
   }
 

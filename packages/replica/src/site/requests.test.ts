@@ -139,6 +139,21 @@ describe("a session", () => {
     const reply = sites.ask("e1", updateOf(k, "a", { context }), "errorReply");
     expect(reply).toMatchObject({ code: "lost", applied: "no" });
   });
+
+  it("is lost once it is known to be beyond the end of a retired site's log (S-17)", () => {
+    const sites = started();
+    sites.cut.add("us>eu");
+    const [within, beyond] = ["a", "b"].map((value) => {
+      const session = sites.ask("u1", updateOf(k, value), "writeReply").clock;
+      return sites.request("e1", read({ session }));
+    }) as [number, number];
+    sites.step("e1", { type: "ended", site: sites.log("us").id, last: 1 });
+    expect(sites.answer(beyond)).toMatchObject({ code: "lost", applied: "no" });
+    expect(sites.answer(within)).toBeUndefined();
+    sites.mirrored.set("us>eu", 1);
+    sites.settle();
+    expect(sites.answer(within)).toMatchObject({ versions: [{}] });
+  });
 });
 
 describe("a read from several workers (S-5)", () => {

@@ -105,8 +105,9 @@ export class SiteRequests extends RequestFlow {
     const needed = neededClock(request);
     if (needed === undefined || clock.dominates(needed)) return true;
     for (const [node, counter] of needed) {
-      if (clock.get(node) >= counter || logs.get(node) !== undefined) continue;
-      table.fail(waiting, lostWith(node));
+      const log = logs.get(node);
+      if (clock.get(node) >= counter || (log !== undefined && counter <= log.counterMax)) continue;
+      table.fail(waiting, lostWith(node, log !== undefined));
       return false;
     }
     logs.want(needed);
@@ -157,10 +158,11 @@ export class SiteRequests extends RequestFlow {
   }
 }
 
-function lostWith(node: string): Failure {
+function lostWith(node: string, isRetired: boolean): Failure {
+  const why = isRetired ? "which was lost with its site" : "a log that this worker does not read";
   return {
     code: "lost",
-    message: `the context or session names an update in ${node}, a log that this worker does not read: read the key again for a new context`,
+    message: `the context or session names an update in ${node}, ${why}: read the key again for a new context`,
     applied: "no",
   };
 }

@@ -187,6 +187,7 @@ export class SiteReplica {
     cancel: ({ client, ids }) => this.#requests.table.cancel(client, ids),
     entry: (input) => this.#logs.entry(input),
     looked: (input) => this.#logs.looked(input),
+    ended: ({ site, last }) => this.#logs.ended(site, last),
     notLooked: ({ site, detail, message }) =>
       this.#logs.positionChecks.answered(site, {
         code: "unavailable",

@@ -159,6 +159,10 @@ export type SiteAction =
     }
   /** A log drops the entries that all copies have. */
   | { readonly type: "trim"; readonly log: number }
+  /** The site that writes a log is lost for good, with its workers and their snapshots. */
+  | { readonly type: "loseSite"; readonly log: number }
+  /** The command that retires the lost site makes its next step. */
+  | { readonly type: "retire" }
   /** A worker starts again with other parts, from 0. */
   | {
       readonly type: "serve";

@@ -75,6 +75,8 @@ const LAYOUTS = {
   look: { server: SERVER, late: flag("late") },
   mirror: { ...LINK, count: COUNT },
   trim: { log: LOG },
+  loseSite: { log: LOG },
+  retire: {},
   serve: { server: SERVER, first: PART, last: PART },
 } satisfies { readonly [T in ActionType]: Layout<Extract<Action, { readonly type: T }>> };
 

@@ -20,6 +20,7 @@ const GROUPS: readonly (readonly ActionType[])[] = [
   ["backup", "restore"],
   ["loseDisk"],
   ["leave", "join"],
+  ["loseSite", "retire"],
   ["serve"],
   ["trim"],
   ["repeat"],

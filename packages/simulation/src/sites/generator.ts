@@ -25,7 +25,7 @@ const FAULTS = [
   "serve",
   "trim",
 ] as const;
-type Fault = (typeof FAULTS)[number];
+type Fault = (typeof FAULTS)[number] | "lose site";
 
 export interface SiteSwarm extends Omit<Swarm, "faults"> {
   readonly faults: ReadonlyMap<Fault, number>;
@@ -62,6 +62,14 @@ export function withBatches(random: Random, swarm: SiteSwarm): SiteSwarm {
   const setup = { ...swarm.setup, parts: 4, batchBytes: random.pick([1_000, 100_000]) };
   const faults = new Map(swarm.faults).set("serve", 2);
   return { ...swarm, setup, faults, clients: 24, load: 0.35 };
+}
+
+/** Loses one of three sites, while their mirrors are often apart. */
+export function withLostSite(random: Random, swarm: SiteSwarm): SiteSwarm {
+  const base = random.chance(0.3) ? withBatches(random, swarm) : swarm;
+  const setup = { ...base.setup, sites: 3, servers: 3 + random.below(3) };
+  const faults = new Map(base.faults).set("lose site", 1).set("partition", 2);
+  return { ...base, setup, faults };
 }
 
 export class SiteGenerator {
@@ -171,8 +179,28 @@ export class SiteGenerator {
     return { type: "pass", ms: this.#random.chance(0.03) ? 2_500 : 1 + this.#random.below(100) };
   }
 
+  /** The survivors go on for a while before the lost site is retired, and trim their copies. */
+  #loseSite(): Action | undefined {
+    const { logs, lostLog } = this.#sites;
+    const random = this.#random;
+    if (lostLog === undefined) {
+      const log = random.pick(logs);
+      const ends = logs.filter((other) => other !== log).map(({ number }) => log.endAt(number));
+      const isUneven = new Set(ends).size > 1;
+      return random.chance(isUneven ? 0.15 : 0.01)
+        ? { type: "loseSite", log: log.number + 1 }
+        : undefined;
+    }
+    const server = this.#pick(this.#sites.running())?.label;
+    if (server !== undefined && random.chance(0.2)) return { type: "backup", server };
+    if (random.chance(0.2)) return { type: "trim", log: lostLog.number + 1 };
+    return random.chance(0.4) ? { type: "retire" } : undefined;
+  }
+
   #disturb(): Action | undefined {
     const random = this.#random;
+    const ofLoss = this.#swarm.faults.has("lose site") ? this.#loseSite() : undefined;
+    if (ofLoss !== undefined) return ofLoss;
     const { label: server, isRunning } = random.pick([...this.#sites.workers.values()]);
     if (!isRunning) {
       if (this.#chance("lose disk", 0.1)) return { type: "loseDisk", server };

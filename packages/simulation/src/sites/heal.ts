@@ -10,6 +10,7 @@ import { formatValue } from "../cluster/describe.js";
 import { COUNTER, LEASE } from "../cluster/requests.js";
 import { keysOf } from "../schedule/names.js";
 import { Violation } from "../violation.js";
+import { retire } from "./lost-site.js";
 import { perform } from "./perform.js";
 import type { SiteSafety } from "./safety.js";
 import type { SimulatedSites } from "./sites.js";
@@ -24,6 +25,8 @@ const TURNS_MAX = 20_000;
 /** @returns how many rounds it took. @throws Violation if the sites do not come to rest */
 export function heal(sites: SimulatedSites): number {
   sites.cut.clear();
+  for (let steps = 0; retire(sites); steps++)
+    if (steps > TURNS_MAX) throw new Violation("S-17", "the lost site is never retired");
   for (let round = 1; round <= ROUNDS_MAX; round++) {
     for (const worker of sites.workers.values()) sites.start(worker);
     settle(sites);
@@ -39,7 +42,7 @@ export function settle(sites: SimulatedSites): void {
   for (let turns = 0; turns < TURNS_MAX; turns++) {
     let isBusy = false;
     for (const log of sites.logs)
-      for (const other of sites.logs)
+      for (const other of sites.logs.filter((each) => each !== sites.lostLog))
         if (log.mirror(other.number, Number.MAX_SAFE_INTEGER) > 0) isBusy = true;
     for (const worker of workers) if (turn(sites, worker)) isBusy = true;
     if (!isBusy) return;
@@ -75,10 +78,12 @@ function restless(sites: SimulatedSites): string | undefined {
   return undefined;
 }
 
-/** The clock of a worker that has everything. */
+/** The clock of a worker that has everything. Of a lost site, that is all that any other had. */
 function endsOf({ logs }: SimulatedSites): VersionVector {
-  const used = logs.filter(({ end }) => end > 0);
-  return VersionVector.of(used.map(({ site, end }) => [site, counterAfter(end)]));
+  const ends = logs.map(
+    ({ site, end, survived }) => [site, counterAfter(survived ?? end)] as const,
+  );
+  return VersionVector.of(ends.filter(([, counter]) => counter > 0));
 }
 
 /** Workers that serve the same parts have the same content, that of the logs. @throws Violation */

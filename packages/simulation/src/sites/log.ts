@@ -35,6 +35,12 @@ export class SimulatedLog {
   readonly site: NodeId;
   /** The oldest sequence that is left. Sequences start with 1. */
   first = 1;
+  /** If its site is lost: the newest entry that another site had then. */
+  survived: number | undefined;
+  /** By the number of a survivor, the last entry as it was recorded there. */
+  readonly recorded: Map<number, number> = new Map();
+  /** By the number of a survivor, where its copy starts, if that is after `first`. */
+  readonly #firsts = new Map<number, number>();
   /** By the number of a site, the newest sequence that has arrived there. */
   readonly #ends: number[];
   readonly #entries: StoredEntry[] = [];
@@ -58,7 +64,23 @@ export class SimulatedLog {
    */
   endAt(site: number, isDeposed = false): number {
     const end = this.#ends[site] ?? 0;
-    return isDeposed ? Math.max(this.first - 1, end - DEPOSED_LACKS) : end;
+    return isDeposed ? Math.max(this.firstAt(site) - 1, end - DEPOSED_LACKS) : end;
+  }
+
+  /** The oldest sequence that workers of a site can read. */
+  firstAt(site: number): number {
+    return Math.max(this.first, this.#firsts.get(site) ?? 1);
+  }
+
+  /** A survivor's copy drops the entries before `first`, and never gets those that it lacked. */
+  purge(site: number, first: number): void {
+    this.#firsts.set(site, first);
+    this.extend(site, first - 1);
+  }
+
+  /** A survivor's copy gets the entries up to `last` from another one. */
+  extend(site: number, last: number): void {
+    this.#ends[site] = Math.max(this.endAt(site), last);
   }
 
   entry(sequence: number): StoredEntry | undefined {
@@ -92,6 +114,7 @@ export class SimulatedLog {
 
   /** Up to so many further entries arrive at another site. @returns how many */
   mirror(site: number, count: number): number {
+    if (this.survived !== undefined) return 0;
     const before = this.endAt(site);
     this.#ends[site] = Math.min(this.end, before + count);
     return this.endAt(site) - before;

@@ -7,6 +7,7 @@ import type { PartRange } from "@vclock/replica/site";
 import { COUNTER, LEASE } from "../cluster/requests.js";
 import type { Action, ActionType, ClientAction } from "../schedule/action.js";
 import { keysOf } from "../schedule/names.js";
+import { loseSite, retire, trimCopies } from "./lost-site.js";
 import type { SimulatedSites } from "./sites.js";
 import type { Worker } from "./worker.js";
 
@@ -59,8 +60,8 @@ const HANDLERS: Handlers = {
     const source = sites.logs[log - 1];
     if (source !== undefined) sites.receive(worker, source, count);
   },
-  repeat: ({ logs, journal }, { log }, { given, label }) => {
-    const { first } = logs[log - 1] ?? {};
+  repeat: ({ logs, journal }, { log }, { given, label, site }) => {
+    const first = logs[log - 1]?.firstAt(site);
     const before = given[log - 1];
     if (first === undefined || before === undefined) return;
     journal.fault("link connects again", { label });
@@ -69,8 +70,10 @@ const HANDLERS: Handlers = {
   look: (sites, { late }, worker) => {
     const [look] = worker.looks;
     if (!late) sites.answer(worker);
-    else if (look !== undefined)
-      look.seen ??= { last: look.log.endAt(worker.site, look.isRough), first: look.log.first };
+    else if (look !== undefined) {
+      const { log, isRough } = look;
+      look.seen ??= { last: log.endAt(worker.site, isRough), first: log.firstAt(worker.site) };
+    }
   },
   mirror: ({ logs, workers, cut }, { from, to, count }) => {
     const one = workers.get(from)?.site;
@@ -90,8 +93,15 @@ const HANDLERS: Handlers = {
   },
   trim: (sites, { log }) => {
     const source = sites.logs[log - 1];
-    if (source !== undefined) sites.trim(source);
+    if (source === undefined) return;
+    if (source === sites.lostLog) trimCopies(sites, source);
+    else sites.trim(source);
   },
+  loseSite: (sites, { log }) => {
+    const lost = sites.logs[log - 1];
+    if (lost !== undefined) loseSite(sites, lost);
+  },
+  retire: (sites) => void retire(sites),
   commit: (sites, _, worker) => void sites.commit(worker),
   refuse: (sites, _, worker) => {
     if (worker.batch === undefined) return;

@@ -4,7 +4,7 @@ import { Random } from "../random.js";
 import type { SimulationOptions, SimulationResult } from "../result.js";
 import type { Schedule } from "../schedule/action.js";
 import { keysOf } from "../schedule/names.js";
-import { drawSiteSwarm, SiteGenerator, withBatches } from "./generator.js";
+import { drawSiteSwarm, SiteGenerator, withBatches, withLostSite } from "./generator.js";
 import { checkAgreement, heal, settle } from "./heal.js";
 import { perform } from "./perform.js";
 import { SiteSafety } from "./safety.js";
@@ -23,7 +23,9 @@ export function simulateSites(
 ): SimulationResult {
   const random = new Random(seed);
   const drawn = drawSiteSwarm(random);
-  const swarm = seed % 2n === 0n ? withBatches(random, drawn) : drawn;
+  let swarm = drawn;
+  if (seed % 2n === 0n) swarm = withBatches(random, drawn);
+  else if (seed % 10n === 5n) swarm = withLostSite(random, drawn);
   const { plain, mixed } = actions;
   return runSites({ seed, setup: swarm.setup }, options, (sites) => {
     const generator = new SiteGenerator(random, swarm, sites);

@@ -34,6 +34,7 @@ export class SiteSafety extends SiteKnowledge implements SiteWatch {
   replies(worker: Worker, asked: Asked, reply: ClientReply): void {
     if (reply.type === "errorReply") {
       const { request } = asked;
+      if (reply.code === "lost") this.#checkLost(worker, asked);
       if (request.type === "read" || reply.applied !== "no") return;
       for (const { value } of changesOf(request)) this.#refuse(worker, value && formatValue(value));
     } else if (reply.type === "readReply") this.#read(worker, asked, reply);
@@ -162,6 +163,15 @@ export class SiteSafety extends SiteKnowledge implements SiteWatch {
       }
     }
     worker.closed = closed.merge(cut);
+  }
+
+  /** A session is lost only if it has seen an entry that no survivor has. */
+  #checkLost({ label }: Worker, { request, session }: Asked): void {
+    const changes = request.type === "read" ? [] : changesOf(request);
+    const seen = [request.session, ...changes.map(({ context }) => context?.ceiling())];
+    const { site, survived = 0 } = this.sites.lostLog ?? {};
+    if (site && seen.some((clock) => sequenceOf(clock?.get(site) ?? 0) > survived)) return;
+    throw new Violation("S-17", `${label} tells ${session} that its updates are lost, but none is`);
   }
 
   #refuse({ label }: Worker, value: string | undefined): void {

@@ -56,7 +56,11 @@ export class SimulatedSites {
   readonly followers: Followers = new Followers();
   readonly journal: Journal;
   readonly logs: readonly SimulatedLog[];
-  readonly workers: ReadonlyMap<string, Worker>;
+  /** Those of a lost site are removed. */
+  readonly workers: Map<string, Worker>;
+  readonly system: SiteSystem;
+  /** By the number of a site, what its workers may have taken from snapshots. */
+  readonly borrowed: VersionVector[] = [];
   /** Links between sites that are cut, as `0>1`. */
   readonly cut: Set<string> = new Set();
   /** Copies of workers' stores, by worker and parts. */
@@ -65,7 +69,6 @@ export class SimulatedSites {
   disksLost = 0;
   /** By request, the clock as of which a read may be answered. */
   readonly #asOf = new Map<number, VersionVector>();
-  readonly #system: SiteSystem;
   readonly #watch: SiteWatch | undefined;
   #inputs = 0;
   #starts = 0;
@@ -86,7 +89,7 @@ export class SimulatedSites {
     this.logs = Array.from({ length: sites }, (_, number) => new SimulatedLog(number, sites));
     const workers = serversOf(setup).map((name, at) => new Worker(name, at % sites, this.parts));
     this.workers = new Map(workers.map((worker) => [worker.label, worker]));
-    this.#system = system;
+    this.system = system;
     this.#watch = watch(this);
   }
 
@@ -106,6 +109,11 @@ export class SimulatedSites {
     return this.#inputs;
   }
 
+  /** The log of the site that was lost, if one was. */
+  get lostLog(): SimulatedLog | undefined {
+    return this.logs.find(({ survived }) => survived !== undefined);
+  }
+
   running(): Worker[] {
     return [...this.workers.values()].filter(({ isRunning }) => isRunning);
   }
@@ -114,10 +122,10 @@ export class SimulatedSites {
     return hasPart(parts, partOf(key, parts.count));
   }
 
-  /** Whether the logs still have everything after the content of a disk. */
-  continues(disk: SimulatedDisk): boolean {
+  /** Whether the logs at a site still have everything after the content of a disk. */
+  continues(disk: SimulatedDisk, site: number): boolean {
     const clock = clockOf(disk);
-    return this.logs.every(({ site, first }) => sequenceOf(clock.get(site)) + 1 >= first);
+    return this.logs.every((log) => sequenceOf(clock.get(log.site)) + 1 >= log.firstAt(site));
   }
 
   /** Starts a worker on its disk, or on one that is filled from copies if its own does not fit. */
@@ -138,7 +146,7 @@ export class SimulatedSites {
     };
     guard(worker, () => {
       this.#prepareDisk(worker, config);
-      worker.process = this.#system.open(config, worker.disk);
+      worker.process = this.system.open(config, worker.disk);
     });
     checkRewinds(worker, this.#logOf(worker));
     const { clock } = worker;
@@ -172,15 +180,34 @@ export class SimulatedSites {
     if (first !== undefined) this.copies.set(`${label} ${first} to ${last}`, disk.clone());
   }
 
-  /** Removes what may leave a log. @throws Violation if a part or a site still needs it */
-  trim(log: SimulatedLog): void {
-    const snapshots = [...this.copies.values()].map((copy) => {
+  /** What the copies have that the workers of one site have kept, or those of all. */
+  snapshots(site?: number): { first: number; last: number; clock: VersionVector }[] {
+    const kept = [...this.copies].filter(([name]) => site === undefined || this.#isOf(name, site));
+    return kept.map(([, copy]) => {
       const { first, last } = storedParts(copy) as PartRange;
       return { first, last, clock: clockOf(copy) };
     });
-    const copied = this.logs.map(({ number }) => log.endAt(number));
+  }
+
+  /** Removes the workers of a site for good, with their disks and the copies of those. */
+  remove(site: number): void {
+    for (const name of this.copies.keys()) if (this.#isOf(name, site)) this.copies.delete(name);
+    for (const worker of this.workers.values()) {
+      if (worker.site !== site) continue;
+      this.crash(worker);
+      this.workers.delete(worker.label);
+      this.disksLost++;
+    }
+  }
+
+  /** Removes what may leave a log. @throws Violation if a part or a site still needs it */
+  trim(log: SimulatedLog): void {
+    const snapshots = this.snapshots();
+    // A lost site holds entries in a log until it is retired there.
+    const copiers = this.logs.filter(({ recorded }) => !recorded.has(log.number));
+    const copied = copiers.map(({ number }) => log.endAt(number));
     const holders = { parts: this.parts.count, snapshots, snapshotsMin: 1, copied };
-    const last = (this.#system.removable ?? removable)(log.site, holders);
+    const last = (this.system.removable ?? removable)(log.site, holders);
     if (last < log.first) return;
     log.first = last + 1;
     this.journal.fault("log trimmed", undefined, `${log.site} begins with ${log.first}`);
@@ -226,7 +253,7 @@ export class SimulatedSites {
       const stored = sequence && log.entry(sequence);
       if (!worker.isRunning || worker.paused.has(log.number) || !sequence || !stored)
         return done > 0;
-      if ((worker.given[log.number] ?? 0) + 1 < log.first) {
+      if ((worker.given[log.number] ?? 0) + 1 < log.firstAt(worker.site)) {
         this.#end(worker, `${log.site} was trimmed`);
         return true;
       }
@@ -267,13 +294,16 @@ export class SimulatedSites {
     if (look === undefined) return false;
     const { log } = look;
     const bytesMax = this.setup.batchBytes;
-    const { last, first } = look.seen ?? { last: log.endAt(worker.site), first: log.first };
+    const { site } = worker;
+    const { last, first } = look.seen ?? { last: log.endAt(site), first: log.firstAt(site) };
     const next = worker.nextOf(log);
     const passed = next === undefined || next > last;
     if (log === this.#logOf(worker))
       this.input(worker, { type: "epoch", epochMs: EPOCH_MS - (this.#inputs % (LAG_MS + 1)) });
     if (log === this.#logOf(worker)) this.input(worker, { type: "stamps", isOn: true });
     if (bytesMax !== undefined) this.input(worker, { type: "batches", bytesMax });
+    const end = log.recorded.get(site);
+    if (end !== undefined) this.input(worker, { type: "ended", site: log.site, last: end });
     const timeMs = log.timeOf(last);
     this.input(worker, { type: "looked", site: log.site, last, timeMs, first, passed });
     return true;
@@ -289,21 +319,28 @@ export class SimulatedSites {
     return this.logs[site] as SimulatedLog;
   }
 
+  /** Whether a worker of a site has kept the copy with this name. */
+  #isOf(name: string, site: number): boolean {
+    const [label = ""] = name.split(" ");
+    return this.workers.get(label)?.site === site;
+  }
+
   #prepareDisk(worker: Worker, config: SiteConfig): void {
-    const { disk, parts } = worker;
+    const { disk, parts, site } = worker;
     const held = storedParts(disk);
-    const isUsable = held !== undefined && this.continues(disk);
+    const isUsable = held !== undefined && this.continues(disk, site);
     if (isUsable && held.first === parts.first && held.last === parts.last) return;
     const copies = [...this.copies.values(), ...(isUsable ? [disk] : [])].filter((copy) =>
-      this.continues(copy),
+      this.continues(copy, site),
     );
     worker.disk = new SimulatedDisk();
     const ahead = copies.flatMap((copy) => readParts(copy)?.ahead ?? []).map(({ clock }) => clock);
     const clocks = [...copies.map(clockOf), ...ahead];
     worker.copied = clocks.reduce((all, clock) => all.merge(clock), VersionVector.empty);
+    this.borrowed[site] = worker.copied.merge(this.borrowed[site] ?? VersionVector.empty);
     if (copies.length === 0) return;
     this.journal.count("filled from copies");
-    for (const batch of this.#system.fill(worker.disk, copies, config)) worker.disk.commit(batch);
+    for (const batch of this.system.fill(worker.disk, copies, config)) worker.disk.commit(batch);
   }
 
   #carryOut(worker: Worker, effects: SiteEffects): void {
@@ -357,7 +394,7 @@ export class SimulatedSites {
   #end(worker: Worker, reason: string): void {
     this.journal.count("end");
     this.#note("end", worker, () => reason);
-    if (this.logs.every(({ first }) => first === 1))
+    if (this.logs.every((log) => log.firstAt(worker.site) === 1))
       throw new Violation(
         "S-9",
         `${worker.label} gives up its disk, but no log was trimmed: ${reason}`,

@@ -1,7 +1,7 @@
 /** The worker to simulate: that of `@vclock/replica/site`, or one with the same interface. */
 import type { ReadReply, ReadRequest, ServerStatus } from "@vclock/protocol";
 import type { Batch, Store } from "@vclock/replica";
-import type { removable } from "@vclock/replica/internal";
+import type { planEnd, removable } from "@vclock/replica/internal";
 import {
   fillBatches,
   type SiteConfig,
@@ -26,6 +26,8 @@ export interface SiteSystem {
   fill(store: Store, copies: readonly Store[], config: SiteConfig): Iterable<Batch>;
   /** The last entry that may leave a log. By default, the real rule. @internal */
   readonly removable?: typeof removable;
+  /** Where the log of a lost site ends. By default, the real rule. @internal */
+  readonly planEnd?: typeof planEnd;
 }
 
 /** The real worker. */

@@ -78,6 +78,8 @@ const PARTS = {
   look: { server, late: fc.boolean() },
   mirror: { ...link, count },
   trim: { log },
+  loseSite: { log },
+  retire: {},
   serve: { server, first: fc.nat(1_023), last: fc.nat(1_023) },
 } satisfies { readonly [T in ActionType]: Parts<Extract<Action, { readonly type: T }>> };
 

@@ -57,7 +57,7 @@ export default class SiteInit extends VcCommand {
       "record when each value was written, and by which user. Upgrade all workers first [default: on for a new site, or unchanged]",
       { allowNo: true },
     ),
-    drop: listOption("SITE", "stop keeping log entries for these retired sites"),
+    drop: listOption("SITE", "stop keeping log entries for these unreachable sites"),
     "dry-run": toggle("show what is missing, and change nothing"),
     ...jsonFlag,
   };

@@ -3,7 +3,8 @@ import type { PeerStatus, ServerStatus } from "@vclock/protocol";
 import { Gauge, type Registry } from "prom-client";
 import { type Add, addCapacity, type Capacity } from "./capacity.js";
 import type { LoopDelay } from "./loop-delay.js";
-import type { LogDocument, SiteDocument } from "../site-status.js";
+import { addSite } from "./site-gauges.js";
+import type { SiteDocument } from "../site-status.js";
 
 export interface Readings {
   /** The status of the replica, or `undefined` while there is none. */
@@ -71,17 +72,6 @@ const ISSUER_FIGURES: Figures<IssuerState> = {
   ],
 };
 
-const LOG_FIGURES: Figures<LogDocument> = {
-  log_position: ["The entry up to which this worker has applied the log.", (log) => log.position],
-  log_end: ["The newest entry that the log is known to have.", ({ end }) => end],
-  log_lag: ["Entries that are not applied yet, those of other parts included.", ({ lag }) => lag],
-  log_waiting: ["Entries that wait for those of other logs.", ({ waiting }) => waiting],
-  log_silent_seconds: [
-    "Time since the log last told where it ends.",
-    ({ silentMs }) => (silentMs ?? Number.NaN) / 1_000,
-  ],
-};
-
 /** Adds the gauges to a server's metrics. */
 export function registerGauges(
   registry: Registry,
@@ -138,7 +128,7 @@ export function registerGauges(
     add("last_backup_timestamp_seconds", help, [], (gauge) => gauge.set(lastBackup.atMs / 1_000));
   }
   if (capacity !== undefined) addCapacity(add, capacity);
-  if (site !== undefined) addSite(add, site);
+  if (site !== undefined) addSite(add, shortMemory(site), status);
   add("connections", "Clients connected.", [], (gauge) => gauge.set(clients()));
   const delayHelp = "Delay of the event loop since the last reading.";
   add("event_loop_delay_seconds", delayHelp, ["quantile"], (gauge) => {
@@ -146,30 +136,6 @@ export function registerGauges(
       gauge.set({ quantile: String(percent / 100) }, loopDelay.percentile(percent));
     }
     loopDelay.reset();
-  });
-}
-
-function addSite(add: Add, site: () => SiteDocument | undefined): void {
-  for (const [name, [help, figure]] of Object.entries(LOG_FIGURES)) {
-    add(name, help, ["site"], (gauge) => {
-      for (const log of site()?.logs ?? []) gauge.set({ site: log.name }, figure(log));
-    });
-  }
-  const copyHelp = "Time since the other site was last heard, when NATS was asked.";
-  add("copy_silent_seconds", copyHelp, ["site"], (gauge) => {
-    for (const { name, copy } of site()?.nats?.logs ?? []) {
-      if (copy !== undefined) gauge.set({ site: name }, (copy.silentMs ?? Number.NaN) / 1_000);
-    }
-  });
-  const ageHelp = "Age of the newest snapshot of the part that has waited the longest for another.";
-  add("snapshot_age_seconds", ageHelp, [], (gauge) => {
-    const oldestMs = site()?.retention?.oldestMs;
-    if (oldestMs === undefined) return;
-    gauge.set(oldestMs === 0 ? Number.POSITIVE_INFINITY : (Date.now() - oldestMs) / 1_000);
-  });
-  const help = "1 if the logs keep all entries, because a part has no recent snapshot.";
-  add("snapshots_overdue", help, [], (gauge) => {
-    gauge.set(Number(site()?.retention?.isTrimming === false));
   });
 }
 

@@ -297,6 +297,29 @@ export const OTHER_SITES_IGNORED: SiteSystem = {
   },
 };
 
+/** Ends a lost site's log with the shortest copy. */
+export const SHORTEST_COPY_TAKEN: SiteSystem = {
+  ...SITE_REPLICA,
+  planEnd: (copies) => ({ end: Math.min(...copies.map(({ last }) => last)), repairs: [] }),
+};
+
+/**
+ * The same, but sessions do not give it away. A survivor then shows an update without the delete or
+ * update before it, as it would show a secret to a member whose removal it lacks.
+ */
+export const LOST_CAUSES_IGNORED: SiteSystem = {
+  ...SHORTEST_COPY_TAKEN,
+  open: brokenSite({
+    effects: (effects) => ({
+      ...effects,
+      replies: effects.replies.map(({ client, reply }) => {
+        const isLost = reply.type === "errorReply" && reply.code === "lost";
+        return { client, reply: isLost ? { ...reply, code: "unavailable" } : reply };
+      }),
+    }),
+  }).open,
+};
+
 export interface SiteCanary {
   readonly name: string;
   /** The rule of SPEC.md that it breaks. */
@@ -335,4 +358,6 @@ export const SITES: readonly SiteCanary[] = [
     seed: 11,
   },
   { name: "trimmed before it is copied", breaks: "S-12", system: OTHER_SITES_IGNORED, seed: 4 },
+  { name: "a lost log cut short", breaks: "S-17", system: SHORTEST_COPY_TAKEN, seed: 5 },
+  { name: "updates without a lost removal", breaks: "S-17", system: LOST_CAUSES_IGNORED, seed: 5 },
 ];
