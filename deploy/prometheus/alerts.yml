@@ -184,9 +184,120 @@ groups:
           summary: "at least {{ $value }} keys have been in conflict for an hour"
           description: No data is lost. vc keys --conflicts lists the keys, and vc resolve KEY resolves one.
 
+      # The workers of a site remember deletes as long as they have room.
       - alert: VclockDeletesRemembered
-        expr: min_over_time(vclock_remembered_deletes[1h]) > 100000
+        expr: min_over_time(vclock_remembered_deletes[1h]) > 100000 unless on (job, instance) vclock_log_position
         labels: { severity: info }
         annotations:
           summary: "{{ $labels.instance }} remembers {{ $value }} deletes"
           description: Servers forget a delete when every server has it. Remove a server from the list if it will not come back.
+
+  # Only the workers of a site have these metrics. Prometheus must scrape all workers of a site in one job.
+  - name: vclock-site
+    rules:
+      # The other workers stay ready, so that a load balancer keeps them. The last hour counts, in case all are down.
+      - alert: VclockPartsUnserved
+        expr: |
+          max by (job, site) (max_over_time(vclock_site_parts[1h]))
+            - (count by (job, site) (count by (job, site, part) (vclock_part_served))
+                or 0 * max by (job, site) (max_over_time(vclock_site_parts[1h])))
+            > 0
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: "no worker serves {{ $value }} parts of site {{ $labels.site }}"
+          description: Requests for their keys fail. vc doctor prints the command that starts a worker.
+
+      # A busy log often waits for a moment, but then it also advances.
+      - alert: VclockLogBlocked
+        expr: vclock_log_blocked and on (job, instance, site) changes(vclock_log_position[2m]) == 0
+        for: 2m
+        labels: { severity: critical }
+        annotations:
+          summary: "{{ $labels.instance }} applies no updates of site {{ $labels.site }}, because they wait for site {{ $labels.by_site }}"
+          description: "Run vc doctor. If {{ $labels.by_site }} is gone for good, vc site retire {{ $labels.by_site }} ends the wait."
+
+      - alert: VclockLogGap
+        expr: vclock_log_gaps > 0
+        for: 5m
+        labels: { severity: critical }
+        annotations:
+          summary: "{{ $labels.instance }} lacks entries of another site that were trimmed"
+          description: It gets no updates of that site until it can load a snapshot that has them. vc doctor names the log.
+
+      # vclock_site_parts picks the site's own log.
+      - alert: VclockNatsDown
+        expr: |
+          vclock_log_silent_seconds > 30
+            and on (job, instance, site) vclock_site_parts
+            unless on (job, instance) vclock_nats_problem{problem="refusing"}
+        for: 30s
+        labels: { severity: critical }
+        annotations:
+          summary: "{{ $labels.instance }} gets no answer from the log of site {{ $labels.site }}"
+          description: Its updates fail, and so do reads at levels quorum and all. Check that a majority of the NATS servers runs.
+
+      - alert: VclockNatsFull
+        expr: max by (job) (vclock_nats_problem{problem="refusing"})
+        labels: { severity: critical }
+        annotations:
+          summary: NATS has no room for updates
+          description: Updates fail, and so do reads at levels quorum and all. vc doctor says which limit to raise.
+
+      - alert: VclockNatsFilling
+        expr: max by (job) (vclock_nats_problem{problem="storage-full"})
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: NATS has used 80% of its storage
+          description: vc doctor says which limit to raise.
+
+      - alert: VclockNatsServerBehind
+        expr: max by (job) (vclock_nats_problem{problem="replica-behind"})
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: a NATS server is down, or lacks entries
+          description: Updates can fail if another one stops. vc doctor names the server.
+
+      - alert: VclockOtherSiteSilent
+        expr: max by (job) (vclock_nats_problem{problem="copy-behind"})
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: two sites do not copy each other
+          description: Their data differs, and their logs grow. vc doctor names them. If one is gone for good, run vc site retire.
+
+      - alert: VclockSiteRetired
+        expr: max by (job, instance) (vclock_nats_problem{problem="retired"})
+        labels: { severity: critical }
+        annotations:
+          summary: "{{ $labels.instance }} runs in a site that was retired"
+          description: Its updates reach no other site. Move the clients to another site, and stop this one.
+
+      - alert: VclockWorkerStaysBehind
+        expr: |
+          min_over_time(vclock_log_lag[10m]) > 10000 and deriv(vclock_log_lag[10m]) >= 0
+            unless on (job, instance, site) vclock_log_blocked
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.instance }} has lagged at least {{ $value }} entries behind the log of site {{ $labels.site }} for ten minutes, and is not catching up"
+          description: Start more workers, with smaller shares.
+
+      # Workers save a snapshot about every six hours, and the first one within two hours. Until then, the age is +Inf.
+      - alert: VclockSnapshotsOld
+        expr: max by (job) (vclock_snapshot_age_seconds) > 12 * 3600
+        for: 3h
+        labels: { severity: warning }
+        annotations:
+          summary: a part of a site has no recent snapshot
+          description: The logs grow, and new workers start slowly. The log of the part's worker says why snapshots fail.
+
+      - alert: VclockLogsNotTrimmed
+        expr: max by (job) (vclock_snapshots_overdue == 1 or vclock_nats_problem{problem="old-snapshots"})
+        for: 1h
+        labels: { severity: warning }
+        annotations:
+          summary: the logs of a site keep all entries
+          description: They grow until NATS is full. vc doctor says why.

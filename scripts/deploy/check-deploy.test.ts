@@ -286,7 +286,10 @@ describe("a server that is started as the image starts it", async () => {
       for (const part of parts) known.add(name + part);
     }
     const dashboard = read("deploy/grafana/vclock.json");
-    const rules = read("deploy/prometheus/alerts.yml") + read("deploy/prometheus/alerts.test.yml");
+    // The test of `vc site retire` looks up the metrics of a site's alerts at a worker.
+    const [ofCluster = ""] = read("deploy/prometheus/alerts.yml").split("- name: vclock-site");
+    const rules = ofCluster + read("deploy/prometheus/alerts.test.yml");
+    known.add("vclock_log_position");
     const pattern = /\b(?:vclock|process|nodejs)_[a-z_]+(?=[{[)\s,]| [<>=]|'|"|$)/gm;
     for (const source of [dashboard, rules]) {
       const asked = new Set(Array.from(source.matchAll(pattern), ([name]) => name));
@@ -294,7 +297,9 @@ describe("a server that is started as the image starts it", async () => {
       expect([...asked].filter((name) => !known.has(name))).toEqual([]);
     }
     const { groups } = parse(read("deploy/prometheus/alerts.yml"));
-    for (const { alert, expr, labels, annotations } of groups[0].rules) {
+    for (const { alert, expr, labels, annotations } of groups.flatMap(
+      (group: any) => group.rules,
+    )) {
       expect([alert, labels.severity], alert).toEqual([
         expect.stringMatching(/^Vclock/),
         expect.stringMatching(/^(?:critical|warning|info)$/),
