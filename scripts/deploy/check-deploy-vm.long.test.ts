@@ -15,6 +15,7 @@ import { parse } from "yaml";
 
 import { type Caddy, hasCaddy, skipped, startCaddy } from "../../packages/toolkit/src/caddy.js";
 import { signJwt } from "../../packages/toolkit/src/jwt.js";
+import { NatsCluster, natsVersion } from "../../packages/toolkit/src/nats.js";
 import { freePorts, listenError, LOOPBACK } from "../../packages/toolkit/src/ports.js";
 import { programVersion } from "../../packages/toolkit/src/programs.js";
 import { dockerfile, read } from "./deploy-files.js";
@@ -198,7 +199,16 @@ describe.skipIf(!hasCaddy || process.platform !== "linux")(`behind Caddy${skippe
     return Number(/^vclock_last_backup_timestamp_seconds\S* (.*)/m.exec(await metrics.text())?.[1]);
   }
 
-  it("makes room on a full disk, but keeps the last complete backup", async ({ skip }) => {
+  /** Changes one letter of the value of `marker`. */
+  function damage(path: string): void {
+    fs.writeFileSync(
+      path,
+      fs.readFileSync(path, "latin1").replaceAll("MARKED", "MARRED"),
+      "latin1",
+    );
+  }
+
+  it("makes room on a full disk, but keeps the last intact backup", async ({ skip }) => {
     const disk = fs.mkdtempSync(join(dir, "disk-"));
     const options = "size=60m,uid=1234,gid=1234";
     const { status } = spawnSync("mount", ["-t", "tmpfs", "-o", options, "tmpfs", disk]);
@@ -215,13 +225,17 @@ describe.skipIf(!hasCaddy || process.platform !== "linux")(`behind Caddy${skippe
       fs.appendFileSync(join(disk, "other"), Buffer.alloc(bavail * bsize));
     };
 
-    // Neither an empty folder nor a date from a wrong clock passes for the last backup.
-    for (const year of [2004, 2005, 2999]) add(year, 1);
-    fs.mkdirSync(join(disk, nameOf(2006)));
+    // A damaged backup, an empty folder, and a date from a wrong clock do not pass for the last.
+    await sh(`vc update marker 'A MARKED VALUE'; vc backup "${join(dir, "intact")}"`);
+    const savedAt = await lastBackupTime();
+    for (const year of [2004, 2005, 2006, 2999])
+      fs.cpSync(join(dir, "intact"), join(disk, nameOf(year)), { recursive: true });
+    damage(join(disk, nameOf(2006), "s1/data.mdb"));
+    fs.mkdirSync(join(disk, nameOf(2007)));
     fillUp();
     await expect(backUp()).rejects.toThrow("The disk is full");
-    expect(fs.readdirSync(disk)).toEqual([...[2005, 2006, 2999].map(nameOf), "other"]);
-    expect(await lastBackupTime()).toBe(0);
+    expect(fs.readdirSync(disk)).toEqual([...[2005, 2006, 2007, 2999].map(nameOf), "other"]);
+    expect(await lastBackupTime()).toBe(savedAt);
 
     // Removing the first seems to be enough, but the data has grown since the last backup.
     fs.rmSync(join(disk, "other"));
@@ -233,7 +247,7 @@ describe.skipIf(!hasCaddy || process.platform !== "linux")(`behind Caddy${skippe
     expect(fs.readdirSync(disk).slice(0, 2)).toEqual([2003, 2005].map(nameOf));
     for (const file of [".", "access.json", "s1/data.mdb"])
       expect(fs.statSync(join(saved, file)).uid).toBe(1234);
-    expect(await lastBackupTime()).toBeGreaterThan(0);
+    expect(await lastBackupTime()).toBeGreaterThan(savedAt);
   }, 180_000);
 
   it("keeps the newest backups, removes none after a failure, and restores one", async () => {
@@ -249,6 +263,15 @@ describe.skipIf(!hasCaddy || process.platform !== "linux")(`behind Caddy${skippe
     expect(fs.readdirSync(backups)).toEqual(kept);
     expect(fs.readdirSync(saved)).toEqual(["access.json", "s1"]);
 
+    // The disk loses the end of the next backup.
+    const faulty = fs.mkdtempSync(join(dir, "bin-"));
+    const wrapper = `"${dir}/vc" "$@" || exit\n[ "$1" != backup ] || truncate -s -4096 "$2/s1/data.mdb"`;
+    fs.writeFileSync(join(faulty, "vc"), `#!/bin/sh\n${wrapper}\n`, { mode: 0o755 });
+    const more = { BACKUPS_KEPT: "1", PATH: `${faulty}:${env["PATH"]}` };
+    const damaged = sh(`"${root}/deploy/vm/vclock-backup" "${backups}"`, more);
+    await expect(damaged).rejects.toThrow("The new backup is damaged");
+    expect(fs.readdirSync(backups)).toEqual(kept);
+
     await sh("vc update color red");
     const preview = await sh(`vc recover "${saved}" color --dry-run`);
     expect(preview).toMatch(/backup: +"blue".*\n +live: +"red"/);
@@ -261,6 +284,32 @@ describe.skipIf(!hasCaddy || process.platform !== "linux")(`behind Caddy${skippe
     expect(await lastBackupTime()).toBeGreaterThan(0);
   }, 180_000);
 });
+
+it.runIf(natsVersion !== undefined && process.platform === "linux")(
+  "the nightly script backs up a site",
+  async () => {
+    const nats = await NatsCluster.start();
+    onTestFinished(() => nats.stop());
+    const bin = fs.mkdtempSync(join(dir, "bin-"));
+    fs.symlinkSync(join(root, "apps/client/bin/run.js"), join(bin, "vc"));
+    fs.writeFileSync(join(bin, "access.json"), "{}");
+    const env = {
+      PATH: [bin, dirname(process.execPath), process.env["PATH"]].join(":"),
+      VC_ACCESS_FILE: join(bin, "access.json"),
+      BACKUPS_KEPT: "1",
+      BACKUP_SITE: "eu",
+      BACKUP_NATS: nats.addresses.join(),
+    };
+    await run("vc", ["site", "init", "--nats", env.BACKUP_NATS, "--site", "eu"], { env });
+    const backups = join(dir, "site-backups");
+    fs.mkdirSync(join(backups, "2001-01-01T030000Z"), { recursive: true });
+    const { stdout } = await run(join(root, "deploy/vm/vclock-backup"), [backups], { env });
+    const saved = stdout.trim().replace("saved ", "");
+    expect(fs.readdirSync(backups)).toEqual([saved.slice(backups.length + 1)]);
+    expect(fs.readdirSync(saved)).toEqual(expect.arrayContaining(["access.json", "site.json"]));
+  },
+  60_000,
+);
 
 // Only root can create the user, and not every machine has systemd.
 const canInstall = process.getuid?.() === 0 && programVersion("systemd-analyze") !== undefined;

@@ -43,6 +43,7 @@ import Status from "./commands/status.js";
 import Trace from "./commands/trace.js";
 import Update from "./commands/update.js";
 import Users from "./commands/users.js";
+import Verify from "./commands/verify.js";
 import Watch from "./commands/watch.js";
 
 export { commandNotFound } from "./help/command-not-found.js";
@@ -77,6 +78,7 @@ export const COMMANDS: Readonly<Record<string, Command.Class>> = {
   "access spaces": AccessSpaces,
   "access erase": AccessErase,
   backup: Backup,
+  verify: Verify,
   export: Export,
   import: Import,
   recover: Recover,

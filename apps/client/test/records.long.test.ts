@@ -63,6 +63,18 @@ async function onTerminal(args: readonly string[], env = cluster.env): Promise<F
   }
 }
 
+it("vc spaces shows a terminal its first page, and a pipe all spaces", async () => {
+  const start = "paged/{app:ann/";
+  const client = await cluster.connect();
+  await client.updateMany(Array.from({ length: 101 }, (_, at) => [`${start}${at}}/title`, "x"]));
+  await client.close();
+  const page = await onTerminal(["spaces", start]);
+  expect(page.stdout.trim().split("\n")).toHaveLength(1 + 100);
+  expect(page.stderr).toContain("There are more");
+  expect((await cluster.vc("spaces", start)).stdout.trim().split("\n")).toHaveLength(1 + 101);
+  expect((await onTerminal(["spaces", start, "--limit", "101"])).stderr).toContain("101 spaces");
+});
+
 describe("vc read", () => {
   it("prints a record with its merged fields, and keeps the JSON of the key", async () => {
     const cards = app("read/", { merge: { labels: "set" } });

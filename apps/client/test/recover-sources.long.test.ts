@@ -138,6 +138,6 @@ it("changes nothing after a mistake", async () => {
   writeFileSync(join(site.backup, "s1/data.mdb"), "damaged");
   expect(await run(site.backup, SPACE)).toMatchObject(refused("cannot read the backup", 1));
   writeFileSync(join(site.backup, "site.json"), "{}");
-  expect(await run(site.backup, SPACE)).toMatchObject(refused("backup of a site"));
+  expect(await run(site.backup, SPACE)).toMatchObject(refused("unknown format", 1));
   expect(readdirSync(site.tmp)).toEqual([]);
 });

@@ -62,6 +62,9 @@ it("lists spaces, shows one, and says what a user may not see", PATIENT, async (
   `);
   expect(all.stderr).toBe("");
   expect(await runCommand(["spaces"], { ...env, VC_ACCESS_FILE: team.accessFile })).toEqual(all);
+  const limited = async (limit: number) =>
+    (await vc("spaces", "--json", "--limit", `${limit}`)).stdout.split("\n").length - 1;
+  expect([await limited(2), await limited(3), await limited(4)]).toEqual([2, 3, 3]);
   const one = await vc("spaces", BOARD.slice(0, -1));
   expect(one.stdout).toMatchInlineSnapshot(`
     "spaces/{app:ann/board}/

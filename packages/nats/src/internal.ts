@@ -11,5 +11,6 @@ export {
   type MoveReport,
   type MovingCluster,
 } from "./backup/move.js";
+export { openSiteBackup, verifySiteBackup } from "./backup/open.js";
 export { restoreSite } from "./backup/restore.js";
 export { type Retired, retireSites } from "./retire/retire.js";

@@ -4,6 +4,7 @@ export { contextOf } from "./requests/stored.js";
 export { carryBatches } from "./restore/carry.js";
 export { type Membership, membershipOf, type StoredMembership } from "./restore/membership.js";
 export { type CarriedSummary, planCarry, summarise } from "./restore/plan.js";
+export { replay, type SavedEntry, type SavedSite } from "./restore/replay.js";
 export { SiteMembership } from "./restore/site-membership.js";
 export { refusalOf, type Replaced, type Sources, sourcesAmong } from "./restore/sources.js";
 export { originOf, type StoredKey, storedKeys, type StoredOrigin } from "./restore/stored-keys.js";

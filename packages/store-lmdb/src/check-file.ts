@@ -73,29 +73,41 @@ export function lookAtFile(path: string): FileReport {
  * @param budgetBytes how much of the file to read at most; the upper levels of the tree come first
  */
 export function checkFile(path: string, budgetBytes: number): FileReport {
-  return withFile(path, (file, meta) => {
-    const { root } = meta.main;
-    const newest = root === undefined ? undefined : readPage(file, meta, root, 1).transaction;
-    // Every commit rewrites the root page. If the transaction numbers differ, an older header
-    // claims to be the newest.
-    check(newest === undefined || newest === meta.transaction, "its header was changed");
-    const walk = new Walk(file, meta, Math.floor(budgetBytes / meta.pageBytes));
-    const main = walk.tree(meta.main, compareKeys, (leaf, value) => {
-      const isOwnRecord = leaf.key[0] === 0;
-      if (!isOwnRecord) return;
-      check(unseal(leaf.key.subarray(1), value) !== undefined, "a record of the store is damaged");
-    });
-    const freePages: number[] = [];
-    const free = walk.tree(meta.free, compareTransactions, (_, value) => {
-      for (const page of freePagesIn(value, meta)) freePages.push(page);
-    });
-    if (!main || !free) return undefined;
-    check(
-      !freePages.some((page) => walk.visited.has(page)),
-      "its list of free pages names one that is in use",
-    );
-    return undefined;
+  const isOwnRecord = ({ key }: Leaf): boolean => key[0] === 0;
+  return withFile(path, (file, meta) => checkTrees(file, meta, budgetBytes, isOwnRecord));
+}
+
+/** Checks the whole file, with the checksums of all values. It needs no permission to write. */
+export function checkValues(path: string): FileReport {
+  return withFile(path, (file, meta) => checkTrees(file, meta, Infinity, () => true), "r");
+}
+
+/** @param isChecked whether to compare a value with its checksum @throws PageError */
+function checkTrees(
+  file: number,
+  meta: Meta,
+  budgetBytes: number,
+  isChecked: (leaf: Leaf) => boolean,
+): undefined {
+  const { root } = meta.main;
+  const newest = root === undefined ? undefined : readPage(file, meta, root, 1).transaction;
+  // Every commit rewrites the root page. If the transaction numbers differ, an older header
+  // claims to be the newest.
+  check(newest === undefined || newest === meta.transaction, "its header was changed");
+  const walk = new Walk(file, meta, Math.floor(budgetBytes / meta.pageBytes));
+  const main = walk.tree(meta.main, compareKeys, (leaf, value) => {
+    if (!isChecked(leaf)) return;
+    check(unseal(leaf.key.subarray(1), value) !== undefined, "a record of the store is damaged");
   });
+  const freePages: number[] = [];
+  const free = walk.tree(meta.free, compareTransactions, (_, value) => {
+    for (const page of freePagesIn(value, meta)) freePages.push(page);
+  });
+  if (!main || !free) return;
+  check(
+    !freePages.some((page) => walk.visited.has(page)),
+    "its list of free pages names one that is in use",
+  );
 }
 
 /**
@@ -227,8 +239,9 @@ function* freePagesIn(list: Buffer, meta: Meta): Generator<number> {
 function withFile(
   path: string,
   look: (file: number, newest: Meta) => Buffer | undefined,
+  flags: "r+" | "r" = "r+",
 ): FileReport {
-  const file = openSync(path, "r+");
+  const file = openSync(path, flags);
   let entries = 0;
   try {
     const metas = readMetas(file, fstatSync(file).size);

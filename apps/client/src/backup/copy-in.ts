@@ -1,5 +1,5 @@
 /** Finds the copy of a server in a backup. */
-import { readdirSync, realpathSync } from "node:fs";
+import { existsSync, readdirSync, realpathSync } from "node:fs";
 import { basename, join } from "node:path";
 
 import { list, shellWord } from "@vclock/toolkit/text";
@@ -46,6 +46,11 @@ export function copyIn(dir: string, names: readonly string[]): ServerCopy {
     );
   }
   return copyAt(join(dir, server));
+}
+
+/** Whether `vc site backup` has completed this folder. */
+export function isSiteBackup(folder: string): boolean {
+  return existsSync(join(folder, "site.json"));
 }
 
 function isClosedFolder(path: string): boolean {

@@ -15,11 +15,16 @@ export class BackupError extends CliError {
 /** Turns errors of the server's package and of the file system into one that `vc` reports. */
 export function toBackupError(error: unknown, what: string): CliError {
   if (error instanceof CliError) return error;
-  const { message, code, errno, hint } = error as NodeJS.ErrnoException & { hint?: string };
+  const { message, code, hint } = error as NodeJS.ErrnoException & { hint?: string };
   if (typeof code !== "string") throw error;
+  return new BackupError(`${what}: ${message}`, diskFullHint(error) ?? hint, { cause: error });
+}
+
+/** `undefined` unless the error is that of a full disk. */
+export function diskFullHint(error: unknown): string | undefined {
+  const { code, errno } = error as NodeJS.ErrnoException;
   // Node has no name for EDQUOT, and gives only its negated number.
   const isFull = code === "ENOSPC" || code === "VC_STORE_FULL" || errno === -constants.errno.EDQUOT;
   // deploy/vm/vclock-backup looks for this sentence.
-  const known = isFull ? "The disk is full." : undefined;
-  return new BackupError(`${what}: ${message}`, known ?? hint, { cause: error });
+  return isFull ? "The disk is full." : undefined;
 }

@@ -1,18 +1,14 @@
 /** Reads the keys of a backup's folder. It starts no server, and connects to none. */
-import { existsSync } from "node:fs";
-import { join, resolve } from "node:path";
+import { resolve } from "node:path";
 
 import type { Version as WireVersion } from "@vclock/protocol";
 import type { Version } from "@vclock/sdk";
 import { decodeVersion } from "@vclock/sdk/internal";
 import type { OpenBackup } from "@vclock/server/internal/backup";
 
-import { type CliError, interrupted, UsageError } from "../cli/errors.js";
-import { copyIn } from "./copy-in.js";
+import { type CliError, interrupted } from "../cli/errors.js";
+import { copyIn, isSiteBackup } from "./copy-in.js";
 import { BackupError, toBackupError } from "./errors.js";
-
-const SITES =
-  "https://github.com/vclock/vclock/blob/main/docs/operate/recovery.md#from-an-export-or-in-a-site";
 
 export interface BackupKey {
   readonly key: string;
@@ -31,28 +27,30 @@ export interface Backup extends Omit<OpenBackup, "keys"> {
 }
 
 /**
- * @param folder made by `vc backup`, or the data folder of a stopped server
+ * @param folder made by `vc backup` or `vc site backup`, or the data folder of a stopped server
+ * @param prefix of all keys that `use` reads
  * @throws CliError, and the errors of `use`
  */
 export async function readBackup<T>(
   folder: string,
+  prefix: string,
   signal: AbortSignal,
   use: (backup: Backup) => Promise<T>,
 ): Promise<T> {
-  if (existsSync(join(folder, "site.json"))) {
-    const message = `${folder} is the backup of a site, which only NATS can read.`;
-    throw new UsageError(message, `To get an export from it, see ${SITES}`);
-  }
-  const { path } = copyIn(resolve(folder), []);
-  const { withBackup } = await import("@vclock/server/internal/backup");
+  const isOfSite = isSiteBackup(folder);
+  const path = isOfSite ? resolve(folder) : copyIn(resolve(folder), []).path;
+  const { readCopy, withBackup, withSiteBackup } = await import("@vclock/server/internal/backup");
   let isOpen = false;
+  const opened = (open: OpenBackup): Promise<T> => {
+    isOpen = true;
+    const { parts } = open;
+    const isShare = parts !== undefined && parts.last - parts.first + 1 < parts.count;
+    return use({ ...open, path, isShare, keys: (start) => keysOf(open, start, path) });
+  };
   try {
-    return await withBackup(path, signal, (open) => {
-      isOpen = true;
-      const { parts } = open;
-      const isShare = parts !== undefined && parts.last - parts.first + 1 < parts.count;
-      return use({ ...open, path, isShare, keys: (prefix) => keysOf(open, prefix, path) });
-    });
+    if (!isOfSite) return await withBackup(path, signal, opened);
+    const { openSiteBackup } = await import("@vclock/nats/internal");
+    return await withSiteBackup(await openSiteBackup(path, readCopy), prefix, signal, opened);
   } catch (error) {
     if (isOpen) throw error;
     throw signal.aborted ? interrupted() : cannotRead(error, path);

@@ -33,7 +33,7 @@ export function examples(
 
 export const EXIT = {
   fileFailed: { code: 1, when: "a file could not be read or written" },
-  backupFailed: { code: 1, when: "the backup was not saved or restored" },
+  backupFailed: { code: 1, when: "the backup was not saved or restored, or is damaged" },
   failOnConflict: {
     code: 3,
     when: "conflict, with --fail-on-conflict; the write still takes effect",

@@ -37,7 +37,7 @@ export default class Backup extends VcCommand {
     "--json":
       '{"server", "path", "bytes", "unknownFormat"?}; unknownFormat is the format of a newer server, whose backup this vc cannot verify',
   };
-  static override related = ["recover", "restore", "export"];
+  static override related = ["recover", "restore", "verify", "export"];
   static override args = {
     folder: requiredArg("the folder for the backup: it must be new, or empty"),
   };

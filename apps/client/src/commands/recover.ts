@@ -28,7 +28,7 @@ export default class Recover extends VcCommand {
   };
   static override related = ["backup", "restore", "export"];
   static override args = {
-    backup: requiredArg("a folder of vc backup, or a file of vc export"),
+    backup: requiredArg("a folder of vc backup or vc site backup, or a file of vc export"),
     prefix: requiredArg("a space, a collection, a record, a key, or another prefix"),
   };
   static override flags = {

@@ -1,17 +1,22 @@
+import * as Flags from "@oclif/core/flags";
 import { isMemberName, spaceKeyOf } from "@vclock/protocol/internal";
 import { count, escapeInLine, list, shellWord } from "@vclock/toolkit/text";
 
 import { stemsOf } from "../access/file.js";
 import { examples, REQUEST_EXITS } from "../cli/about.js";
 import { type RequestScope, VcCommand } from "../base/command.js";
-import { ExitCode, RequestFailedError } from "../cli/errors.js";
+import { ExitCode, RequestFailedError, UsageError } from "../cli/errors.js";
 import { clientFlags, optionalArg } from "../base/flags.js";
 import { commandLine } from "../cli/suggestions.js";
 import { isDenied, mayListAll } from "../base/permissions.js";
 import { type Listed, listSpaces } from "../spaces/list.js";
 import { readSpace, spaceReport } from "../spaces/show.js";
 
+/** A list of all spaces costs the servers about a second for each thousand. */
+const PAGE_SPACES = 100;
 const PERMISSIONS = "You need the permissions list and read for the keys of spaces.";
+const MORE =
+  "There are more. Give the start of a space, raise --limit, or send the list into a pipe.";
 const OF_END_USERS =
   "An end user can list only the spaces that they created, and show those in which they have a role.";
 
@@ -21,7 +26,7 @@ export default class Spaces extends VcCommand {
   static override description =
     "It needs the permissions list and read for their keys. To find the spaces, it takes their prefixes from the access file of your settings, or else looks through all keys. A link is shown by its hash, which cannot be used to join.";
   static override examples = examples({
-    "List all spaces": "vc spaces",
+    "List the spaces": "vc spaces",
     "List those that ann has created": "vc spaces 'spaces/{app:ann/'",
     "Show the members, open links and collections of one": "vc spaces 'spaces/{app:ann/k3q9x7}'",
   });
@@ -37,7 +42,14 @@ export default class Spaces extends VcCommand {
   static override args = {
     space: optionalArg("the space to show, or a prefix of the spaces to list"),
   };
-  static override flags = clientFlags;
+  static override flags = {
+    ...clientFlags,
+    limit: Flags.integer({
+      helpValue: "N",
+      min: 1,
+      description: `list at most this many spaces [default: ${PAGE_SPACES} at a terminal, otherwise all]`,
+    }),
+  };
 
   async run(): Promise<void> {
     const { args, flags } = await this.parse(Spaces);
@@ -47,11 +59,14 @@ export default class Spaces extends VcCommand {
     try {
       if (space === undefined) {
         const prefixes = given === undefined ? stemsOf(flags, process.env) : [given];
+        const { limit = this.ui.view.terminal && !this.ui.json ? PAGE_SPACES : Infinity } = flags;
         await this.request(settings, "looking for spaces", (scope) =>
-          this.list(scope, prefixes, given),
+          this.list(scope, prefixes, given, limit),
         );
         return;
       }
+      if (flags.limit !== undefined)
+        throw new UsageError("--limit is for a list, not for one space.");
       const document = await this.request(settings, "reading the space", (scope) =>
         readSpace(scope, space),
       );
@@ -69,11 +84,12 @@ export default class Spaces extends VcCommand {
     scope: RequestScope,
     known: readonly string[],
     given: string | undefined,
+    limit: number,
   ): Promise<void> {
     const { ui } = this;
-    let listed = await listSpaces(scope, known);
+    let listed = await listSpaces(scope, known, limit);
     // The access file may be missing, or that of another cluster.
-    if (listed.spaces === 0 && given === undefined) listed = await listSpaces(scope, [""]);
+    if (listed.spaces === 0 && given === undefined) listed = await listSpaces(scope, [""], limit);
     scope.quiet();
     if (ui.outputClosed) return;
     const stems = new Set([...known, ...[...listed.stems].map((stem) => `${stem}{`)]);
@@ -85,11 +101,12 @@ export default class Spaces extends VcCommand {
     ui.rest(this.ending(listed, given));
   }
 
-  private ending({ spaces, first }: Listed, given: string | undefined) {
+  private ending({ spaces, first, hasMore }: Listed, given: string | undefined) {
     const { call, err } = this.ui.view;
     if (first !== undefined) {
       const next = `To show one:  ${commandLine(call, "spaces", [first])}`;
-      return { remarks: [err.dim(count(spaces, "space")), next] };
+      const total = err.dim(count(spaces, "space"));
+      return { remarks: [hasMore ? MORE : total, next] };
     }
     if (given === undefined) return { remarks: ["No spaces were found."] };
     const next = isMemberName(given)

@@ -18,7 +18,7 @@ export function exportBackup(
   signal: AbortSignal,
   use: (lines: Iterable<string>) => Promise<void>,
 ): Promise<void> {
-  return readBackup(folder, signal, async (backup) => {
+  return readBackup(folder, prefix, signal, async (backup) => {
     const spool = new Spool();
     try {
       let conflicts = 0;

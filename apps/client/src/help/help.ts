@@ -12,7 +12,7 @@ import { TOPICS, topicOf } from "./topics.js";
 const GROUPS: Readonly<Record<string, readonly string[]>> = {
   KEYS: ["read", "update", "delete", "add", "resolve", "keys", "records", "watch", "shell", "ask"],
   SERVERS: ["serve", "dev", "status", "doctor", "trace", "users", "access", "certs", "site"],
-  DATA: ["spaces", "backup", "restore", "recover", "export", "import"],
+  DATA: ["spaces", "backup", "verify", "restore", "recover", "export", "import"],
 };
 
 const FIRST_STEPS: readonly Row[] = [

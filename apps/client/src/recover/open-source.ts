@@ -19,7 +19,9 @@ export function withSource<T>(
 ): Promise<T> {
   const isFile = ignoringErrors(() => !statSync(path).isDirectory()) === true;
   if (isFile) return withSavedFile(path, prefix, signal, use);
-  return readBackup(path, signal, (backup) => use(sourceOf(backup, prefix)));
+  return readBackup(path, headAround(prefix) ?? prefix, signal, (backup) =>
+    use(sourceOf(backup, prefix)),
+  );
 }
 
 function sourceOf(backup: Backup, prefix: string): Source {
@@ -51,6 +53,6 @@ function* keysOf(backup: Backup, scope: KeyScope): Generator<SavedKey, void> {
 function onlyShare(path: string): UsageError {
   return new UsageError(
     `${path} is the folder of one worker, and has only a share of the keys.`,
-    advice`Give a file that ${vc("export")} has made of the whole site.`,
+    advice`Give a folder of ${vc("site backup")}, or an export of the whole site.`,
   );
 }

@@ -4,7 +4,7 @@ import { join } from "node:path";
 
 import type * as Backups from "@vclock/nats/internal";
 
-import { BackupError, toBackupError } from "../backup/errors.js";
+import { BackupError, diskFullHint, toBackupError } from "../backup/errors.js";
 import { EXIT } from "../cli/about.js";
 import { ignoringErrors } from "../cli/errors.js";
 import { isSiteError } from "../base/failure.js";
@@ -23,7 +23,8 @@ export async function withBackups<T>(
     return await withProgress("copying the site", process.stderr, () => work(backups));
   } catch (cause) {
     if (isSiteError(cause) || !(cause instanceof Error)) throw cause;
-    throw new BackupError(`the site was not ${verb}: ${cause.message}`, undefined, { cause });
+    const hint = diskFullHint(cause);
+    throw new BackupError(`the site was not ${verb}: ${cause.message}`, hint, { cause });
   }
 }
 

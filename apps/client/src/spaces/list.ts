@@ -25,18 +25,33 @@ export interface Listed {
   /** The spaces whose members the user may not read. */
   unread: number;
   first: string | undefined;
+  /** Whether the limit has left some out. */
+  hasMore: boolean;
   readonly stems: Set<string>;
 }
 
-/** Prints the spaces under some prefixes, until there are no more or the reader closes the pipe. */
+/**
+ * Prints the spaces under some prefixes, until there are no more, `limit` are printed, or the
+ * reader closes the pipe.
+ */
 export async function listSpaces(
   scope: RequestScope,
   prefixes: readonly string[],
+  limit: number,
 ): Promise<Listed> {
   const { client, signal, ui } = scope;
-  const listed: Listed = { spaces: 0, unread: 0, first: undefined, stems: new Set() };
+  const listed: Listed = {
+    spaces: 0,
+    unread: 0,
+    first: undefined,
+    hasMore: false,
+    stems: new Set(),
+  };
   const table = new Table(ui);
-  for await (const batch of batchesOf(scope, prefixes)) {
+  for await (const found of batchesOf(scope, prefixes, limit + 1)) {
+    const batch = found.slice(0, limit - listed.spaces);
+    listed.hasMore = batch.length < found.length;
+    if (batch.length === 0) break;
     const summaries = await Promise.all(batch.map((space) => summaryOf(client, space, signal)));
     scope.quiet();
     await ui.lines(ui.json ? jsonLines(summaries) : table.lines(summaries));
@@ -54,8 +69,10 @@ type Found = Space & Pick<SpaceKey, "stem">;
 async function* batchesOf(
   { client, signal, progress }: RequestScope,
   prefixes: readonly string[],
+  limit: number,
 ): AsyncGenerator<Found[]> {
   let batch: Found[] = [];
+  let left = limit;
   let others = 0;
   for (const prefix of prefixes) {
     for await (const item of outline(client, prefix, signal)) {
@@ -63,8 +80,10 @@ async function* batchesOf(
       else others += 1;
       if (others > 0 && others % 1_000 === 0)
         progress(`looking for spaces, past ${count(others, "other key")}: a PREFIX is faster`);
-      if (batch.length < BATCH_SPACES) continue;
+      if (batch.length < Math.min(BATCH_SPACES, left)) continue;
       yield batch;
+      left -= batch.length;
+      if (left === 0) return;
       batch = [];
     }
   }

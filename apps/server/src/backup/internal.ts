@@ -1,5 +1,5 @@
 /** What `vc` needs to read backups and the data of workers. Not part of the API. */
-export { readCopy } from "@vclock/store-lmdb/internal";
+export { readCopy, verifyStore } from "@vclock/store-lmdb/internal";
 export { firstSnapshot } from "./first-snapshot.js";
-export { type OpenBackup, withBackup } from "./read.js";
+export { type OpenBackup, withBackup, withSiteBackup } from "./read.js";
 export { readReplaced, readRequired } from "./replaced.js";

@@ -6,7 +6,15 @@ import { constants } from "node:fs";
 import { chmod, copyFile, mkdtemp, readdir, rm, stat } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { originOf, type StoredKey, storedKeys, type StoredOrigin } from "@vclock/replica/internal";
+import { partOfPrefix } from "@vclock/protocol/internal";
+import {
+  originOf,
+  replay,
+  type SavedSite,
+  type StoredKey,
+  storedKeys,
+  type StoredOrigin,
+} from "@vclock/replica/internal";
 import {
   DirectoryNewerError,
   isStoreOpen,
@@ -19,7 +27,9 @@ import { DataDirectoryError } from "../errors/errors.js";
 /** The name of a copy starts with this and the id of its process. */
 const COPY = "vc-backup-copy-";
 
-export interface OpenBackup extends StoredOrigin {
+export interface OpenBackup extends Omit<StoredOrigin, "cluster"> {
+  /** `undefined` for a site that has no snapshot yet. */
+  readonly cluster: string | undefined;
   /** In their order, with the values that have not expired by now. */
   keys(prefix: string): Iterable<StoredKey>;
 }
@@ -37,11 +47,44 @@ export async function withBackup<T>(
     const hint = "give a backup, or the folder of a stopped server";
     throw new DataDirectoryError("a running server is using this folder", { hint });
   }
+  return withTemporary((directory) => copyFiles(source, directory, signal), use);
+}
+
+/**
+ * Like {@link withBackup}, for the backup of a site.
+ *
+ * @param prefix all keys that `use` reads have it. If it has a tag, only one part is loaded
+ */
+export function withSiteBackup<T>(
+  saved: SavedSite,
+  prefix: string,
+  signal: AbortSignal,
+  use: (backup: OpenBackup) => Promise<T>,
+): Promise<T> {
+  const part = partOfPrefix(prefix, saved.parts);
+  const parts = { ...saved.parts, first: part ?? 0, last: part ?? saved.parts.count - 1 };
+  let cluster: string | undefined;
+  const fill = async (directory: string): Promise<void> => {
+    const store = await openLmdbStore({ directory });
+    try {
+      cluster = await replay(store, saved, parts, () => signal.throwIfAborted());
+    } finally {
+      await store.close();
+    }
+  };
+  return withTemporary(fill, (backup) => use({ ...backup, cluster, parts: undefined }));
+}
+
+/** @param fill makes a store in an empty folder */
+async function withTemporary<T>(
+  fill: (directory: string) => Promise<void>,
+  use: (backup: OpenBackup) => Promise<T>,
+): Promise<T> {
   await removeAbandoned();
   const directory = await mkdtemp(join(tmpdir(), `${COPY}${process.pid}-`));
   const remove = (): Promise<void> => rm(directory, { recursive: true, force: true });
   try {
-    await copyFiles(source, directory, signal);
+    await fill(directory);
     const store = await openDrained(directory);
     try {
       // The open files stay usable, and nothing is left if this process is killed.

@@ -6,6 +6,7 @@
  */
 import { VersionVector } from "@vclock/clock";
 import { hasPart } from "@vclock/protocol/internal";
+import { sequenceOf } from "@vclock/replica/site";
 import { attemptsWithin } from "../attempts.js";
 import { type Nats, type NatsOptions, openNats } from "../connection.js";
 import { NatsUnavailableError, SiteMismatchError } from "../errors.js";
@@ -14,10 +15,12 @@ import { checkName } from "../names.js";
 import { Site } from "../site.js";
 import type { Snapshot } from "../snapshots.js";
 import { archive, ARCHIVE_PING_MS } from "./archive.js";
+import { saveEntries } from "./entries.js";
 import {
   type BackupSummary,
   type Contents,
   Folder,
+  type SavedEntries,
   type SavedLog,
   type SavedSnapshot,
   summaryOf,
@@ -61,6 +64,9 @@ async function copy(nats: Nats, site: Site, folder: Folder): Promise<Contents> {
   }
   const logs: SavedLog[] = [];
   for (const log of site.logs) logs.push(await copyLog(nats, log, folder));
+  const common = newest.map(clockOf).reduce((all, clock) => all.meet(clock));
+  for (const [at, log] of logs.entries())
+    logs[at] = { ...log, entries: await copyEntries(nats, log, common, folder) };
   // A log may have been trimmed since the snapshots were listed.
   checkContinued(newest, await site.trimmed());
   return { logs: logs as [SavedLog, ...SavedLog[]], snapshots };
@@ -79,9 +85,27 @@ async function copyLog(nats: Nats, log: Log, folder: Folder): Promise<SavedLog> 
   throw new NatsUnavailableError(message, { hint });
 }
 
+/** @param common what all snapshots have */
+async function copyEntries(
+  nats: Nats,
+  log: SavedLog,
+  common: VersionVector,
+  folder: Folder,
+): Promise<SavedEntries> {
+  const after = Math.max(sequenceOf(common.get(log.site)), log.state.first_seq - 1);
+  const entries = await saveEntries(nats, log, after, folder);
+  if (entries !== undefined) return entries;
+  const message = `the backup is incomplete: NATS has stopped sending ${log.stream}`;
+  throw new NatsUnavailableError(message, { hint: "try again in a new folder" });
+}
+
+function clockOf(snapshot: Snapshot | undefined): VersionVector {
+  return snapshot?.clock ?? VersionVector.empty;
+}
+
 /** @param newest the snapshot of each part */
 function checkContinued(newest: readonly (Snapshot | undefined)[], trimmed: VersionVector): void {
-  const part = newest.findIndex((each) => !(each?.clock ?? VersionVector.empty).dominates(trimmed));
+  const part = newest.findIndex((each) => !clockOf(each).dominates(trimmed));
   if (part === -1) return;
   const message = `the backup is incomplete: the logs have lost entries that the snapshot of part ${part} lacks`;
   const hint = "check that a worker of this release serves the part, and try again in a new folder";

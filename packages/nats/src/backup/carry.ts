@@ -23,7 +23,7 @@ import { attemptsWithin } from "../attempts.js";
 import type { Nats } from "../connection.js";
 import { NatsUnavailableError, SiteOptionError } from "../errors.js";
 import { entrySubject, parseDescription } from "../names.js";
-import { reaches, Reader } from "../reader.js";
+import { readEntries } from "./entries.js";
 import type { Contents, Folder, SavedLog } from "./folder.js";
 
 /** Reads what only the server's package can. */
@@ -37,8 +37,6 @@ export interface CarriedToSite extends CarriedSummary, Omit<Sources, "membership
   /** The parts that none of the directories has. Their spaces are as in the backup. */
   readonly missingParts: readonly number[];
 }
-
-const STALL_MS = 30_000;
 
 /**
  * A repeat after an interruption appends all changes again, which does no harm.
@@ -92,30 +90,11 @@ async function membershipIn(
 }
 
 /** Reads a log as far as the backup has it. */
-async function readLog(
-  nats: Nats,
-  { site, stream, state }: SavedLog,
-  found: SiteMembership,
-): Promise<void> {
-  if (state.messages === 0) return;
-  let failure: unknown;
-  const reader = await Reader.open({
-    nats,
-    stream,
-    filters: [],
-    take: ({ subject, sequence, data }) => {
-      if (subject.endsWith(".m") || sequence > state.last_seq) return;
-      try {
-        found.addEntry(site, sequence, decodeLogEntry(data));
-      } catch (error) {
-        failure ??= error;
-      }
-    },
-    failed: (error) => (failure ??= error),
-  });
-  const isComplete = await reaches(reader, state.last_seq, STALL_MS);
-  reader.close();
-  if (isComplete && failure === undefined) return;
-  const message = `the restored log ${stream} cannot be read`;
-  throw new NatsUnavailableError(message, { cause: failure, hint: "run the command again" });
+async function readLog(nats: Nats, log: SavedLog, found: SiteMembership): Promise<void> {
+  const take = (sequence: number, data: Uint8Array): void =>
+    found.addEntry(log.site, sequence, decodeLogEntry(data));
+  let cause: unknown;
+  if (await readEntries(nats, log, take).catch((error: unknown) => void (cause = error))) return;
+  const message = `the restored log ${log.stream} cannot be read`;
+  throw new NatsUnavailableError(message, { cause, hint: "run the command again" });
 }

@@ -18,7 +18,15 @@ export interface SavedFile {
   readonly sha256: string;
 }
 
-export type SavedLog = SavedFile & Log & Archived;
+/** See `entries.ts`. */
+export interface SavedEntries extends SavedFile {
+  readonly format: number;
+}
+
+export interface SavedLog extends SavedFile, Log, Archived {
+  /** Missing in the backups of earlier releases. */
+  readonly entries?: SavedEntries | undefined;
+}
 
 export interface SavedSnapshot extends SavedFile, Range {
   /** `clock`, `skippedFrom` and `skippedTo` of the snapshot. */
@@ -56,6 +64,11 @@ export class Folder {
   async write(file: string, chunks: AsyncIterable<Uint8Array>): Promise<SavedFile> {
     const path = join(this.path, file);
     await writeFile(path, chunks, PRIVATE);
+    return this.describe(file);
+  }
+
+  /** Reads a file back. */
+  async describe(file: string): Promise<SavedFile> {
     return { file, ...(await measure(this.read(file))) };
   }
 
@@ -81,7 +94,7 @@ export class Folder {
   /** @throws {SiteOptionError} if the backup is incomplete or damaged */
   async verify(): Promise<Contents> {
     const contents = await this.#contents();
-    for (const { file, sha256 } of [...contents.logs, ...contents.snapshots]) {
+    for (const { file, sha256 } of filesOf(contents)) {
       if ((await measure(this.read(file))).sha256 === sha256) continue;
       const hint = "use another backup";
       throw new SiteOptionError(`${join(this.path, file)} is damaged`, { hint });
@@ -104,9 +117,13 @@ export class Folder {
   }
 }
 
-export function summaryOf({ logs, snapshots }: Contents): BackupSummary {
-  const [{ name, site }] = logs;
-  const bytes = [...logs, ...snapshots].reduce((sum, each) => sum + each.bytes, 0);
+function filesOf({ logs, snapshots }: Contents): SavedFile[] {
+  return [...logs, ...logs.flatMap(({ entries }) => entries ?? []), ...snapshots];
+}
+
+export function summaryOf(contents: Contents): BackupSummary {
+  const [{ name, site }] = contents.logs;
+  const bytes = filesOf(contents).reduce((sum, each) => sum + each.bytes, 0);
   return { site: name, id: site, bytes };
 }
 

@@ -17,6 +17,7 @@ import { readMetas } from "../pages.js";
 import { renameWhenFree } from "../rename.js";
 import { DATA_FILE } from "../survey.js";
 import { readCopy } from "./format.js";
+import { verifyStore } from "./verify.js";
 
 /** Added to the name of a directory until its store is complete. */
 const INCOMPLETE = ".incomplete";
@@ -30,8 +31,8 @@ const WRITE_ENTRIES = 4096;
 /**
  * Makes a store from a copy that `LmdbStore.copy` has made.
  *
- * The store is built in `DIRECTORY.incomplete`, which is renamed when it is complete and on the
- * disk, and deleted after an error.
+ * The store is built in `DIRECTORY.incomplete`, which is renamed when it is complete, on the
+ * disk and verified, and deleted after an error.
  *
  * @param directory must not exist yet
  * @throws CopyError if the copy is cut off or damaged
@@ -82,6 +83,7 @@ async function build(
     for (const name of [...SEGMENT_FILES, LOCK_FILE])
       await rm(join(building, name), { force: true });
     await trim(join(building, DATA_FILE));
+    await verifyStore(building);
     await finish?.(building);
     await syncDirectory(building);
     await renameWhenFree(building, target);

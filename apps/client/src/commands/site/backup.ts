@@ -19,7 +19,7 @@ export default class SiteBackup extends VcCommand {
   });
   static override exits = BACKUP_EXITS;
   static override documents = { "--json": '{"site", "id", "path", "bytes"}' };
-  static override related = ["site restore", "export"];
+  static override related = ["site restore", "recover", "verify"];
   static override args = {
     folder: requiredArg("the folder for the backup: it must be new, or empty"),
   };

@@ -52,9 +52,14 @@ export function hasChangesIn(
 export async function clockOfCopy(
   records: AsyncIterable<Batch>,
 ): Promise<VersionVector | undefined> {
+  return inspectCut(await metaOfCopy(records))?.clock;
+}
+
+/** A store that has only the records of a copy's table `meta`, and only `get`. */
+export async function metaOfCopy(records: AsyncIterable<Batch>): Promise<Store> {
   const meta = new Map<string, Uint8Array>();
   for await (const { puts } of records)
     for (const [key, value] of puts)
       if (key[0] === Table.meta) meta.set(textOfKey(key), value.slice());
-  return inspectCut({ get: (key) => meta.get(textOfKey(key)) } as Store)?.clock;
+  return { get: (key) => meta.get(textOfKey(key)) } as Store;
 }
