@@ -150,6 +150,23 @@ describe.skipIf(!hasNats)(`workers of a site${skipped}`, () => {
     expect(await reading).toEqual(["before"]);
   });
 
+  it("moves a long wait for changes from a killed worker to two with smaller shares", async () => {
+    const site = await TestSite.start();
+    const killed = await site.process("w2", "2/2");
+    const client = await clientOf(await site.worker("w1", "1/2"));
+    const asked = { type: "changes", prefix: "", limit: 100, timeoutMs: 60_000 } as const;
+    const now = client.post({ ...asked, since: undefined, session: undefined, waitMs: 0 });
+    const { next } = (await client.reply(now)) as ChangesReply;
+    const waiting = client.post({ ...asked, since: next, session: next, waitMs: 50_000 });
+    // This read follows the wait to w2.
+    await client.texts(far);
+    await killed.kill();
+    await Promise.all([site.worker("w3", "3/4"), site.worker("w4", "4/4")]);
+    const key = keys.at(-1) as string;
+    await client.update(key, "new");
+    expect(await client.reply(waiting, 30_000)).toMatchObject({ changes: [{ key }] });
+  });
+
   it("answers reads without NATS, and goes on when it is back", async () => {
     const site = await TestSite.clustered();
     const client = await clientOf(await site.worker("w1"));

@@ -266,7 +266,7 @@ function bitsOf(part: number, parts: number): string[] {
   return parts === 1 ? [] : part.toString(2).padStart(Math.log2(parts), "0").split("");
 }
 
-/** Where the workers of a site hear that the reply to a request is not needed any more. */
-export function cancelSubject(name: string): string {
-  return `vc.all.${name}.cancel`;
+/** Where all workers, or those of a part, hear that a reply is not needed any more. */
+export function cancelSubject(name: string, part?: number): string {
+  return part === undefined ? `vc.all.${name}.cancel` : `vc.all.${name}.cancel.${part}`;
 }

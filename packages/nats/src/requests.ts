@@ -23,8 +23,8 @@ import { Window } from "./window.js";
 export interface RequestOptions {
   readonly timeoutMs: number;
   /**
-   * Cancels the request at the other worker, too. It costs a subscription, so use it for requests
-   * that wait for a long time.
+   * Cancels the request at the other worker, too. Use it for requests that wait for a long time:
+   * they go to another worker when theirs closes.
    */
   readonly signal?: AbortSignal | undefined;
   /**
@@ -55,6 +55,8 @@ interface Waiting {
   readonly pieces: Uint8Array[];
   readonly answered: (reply: Uint8Array) => void;
   readonly failed: (applied: "no" | "unknown") => void;
+  /** Cancels a request that waits for a long time, and lets it fail. */
+  readonly abandon: (() => void) | undefined;
   freeRoom?: () => void;
 }
 
@@ -75,6 +77,13 @@ const SHORT_BYTES_MAX = 16_384;
 const OFFER_MS = 10_000;
 /** The header of a request that the asking worker may cancel. */
 const ENDS = "Vclock-Ends";
+/**
+ * Its value if the cancellation goes to the workers of the part. Otherwise each request needs a
+ * subscription of its own, which NATS must announce to all its servers.
+ */
+const BY_PART = "part";
+/** One error for all, because a new one would take longer to make than the reply. */
+const CANCELLED = new Error("the asking worker does not wait any more");
 const USER = "Vclock-User";
 /** Room for the headers of a message. */
 const HEADERS_BYTES = 1_024;
@@ -113,11 +122,7 @@ export class Requests {
         if (error === null) this.#take(message);
       },
     });
-    nats.connection.subscribe(cancelSubject(site), {
-      callback: (error, message) => {
-        if (error === null) this.#answering.get(message.string())?.abort();
-      },
-    });
+    this.#hearCancels(cancelSubject(site));
     // Once the connection is closed, no reply can be sent, so all answers are aborted.
     void nats.connection.closed().then(() => this.#answering.forEach((each) => each.abort()));
   }
@@ -137,11 +142,13 @@ export class Requests {
       throw new MessageTooLargeError("request", request.length, bytesMax);
     const reply = `${this.#inbox}${PACED}${++this.#last}`;
     const sent = headers();
-    if (signal !== undefined) sent.set(ENDS, "1");
+    if (signal !== undefined) sent.set(ENDS, BY_PART);
     if (user !== undefined) sent.set(USER, user);
     const end = (): void => {
-      if (signal === undefined) this.#publish(cancelSubject(this.#site), reply);
-      else this.#publish(endOf(reply));
+      if (signal === undefined) return this.#publish(cancelSubject(this.#site), reply);
+      this.#publish(cancelSubject(this.#site, part), reply);
+      // Workers of earlier releases listen only here.
+      this.#publish(endOf(reply));
     };
     let leave: () => void = () => undefined;
     let timer: NodeJS.Timeout | undefined;
@@ -151,13 +158,14 @@ export class Requests {
       return await new Promise((answered, reject) => {
         const failed = (applied: "no" | "unknown"): void =>
           reject(new WorkerUnavailableError(part, applied));
-        this.#waiting.set(reply, { pieces: [], answered, failed });
-        timer = setTimeout(() => {
+        const abandon = (): void => {
           // Cancels the request, so that a worker that is only slow does not answer it in addition
           // to the retry.
           if (ending !== undefined) end();
           failed(isSent ? "unknown" : "no");
-        }, timeoutMs);
+        };
+        this.#waiting.set(reply, { pieces: [], answered, failed, abandon: signal && abandon });
+        timer = setTimeout(abandon, timeoutMs);
         leave = () => {
           end();
           reject(ending?.reason as Error);
@@ -180,16 +188,27 @@ export class Requests {
     }
   }
 
+  /**
+   * Lets all requests with a `signal` fail as if their time was up. Call it when a worker is gone:
+   * NATS does not say which of them it had.
+   */
+  abandonWaits(): void {
+    for (const { abandon } of this.#waiting.values()) abandon?.();
+  }
+
   /** Takes requests for some parts. */
   serve(range: Range, answer: Answer): Serving {
-    const inFlight = new Set<Promise<void>>();
+    const inFlight = new Map<Promise<void>, Msg>();
     const closing = new AbortController();
     const take = (message: Msg): void => {
       const answering = this.#answer(message, answer, closing.signal).finally(() =>
         inFlight.delete(answering),
       );
-      inFlight.add(answering);
+      inFlight.set(answering, message);
     };
+    const cancels = Array.from({ length: range.last - range.first + 1 }, (_, at) =>
+      this.#hearCancels(cancelSubject(this.#site, range.first + at)),
+    );
     const filters = requestFilters(this.#site, range, this.#parts);
     const subscriptions = filters.map((filter) =>
       this.#nats.connection.subscribe(filter, {
@@ -202,7 +221,10 @@ export class Requests {
     const close = async (): Promise<void> => {
       await Promise.all(subscriptions.map(drain));
       closing.abort();
-      await Promise.all(inFlight);
+      for (const { reply = "", headers: sent } of inFlight.values())
+        if (sent?.has(ENDS)) this.#answering.get(reply)?.abort(CANCELLED);
+      for (const each of cancels) each.unsubscribe();
+      await Promise.all(inFlight.keys());
       // Waits until the last replies are published.
       await nextTurn();
     };
@@ -221,6 +243,14 @@ export class Requests {
     await this.#nats.connection.flush().catch(() => undefined);
   }
 
+  #hearCancels(subject: string): Subscription {
+    return this.#nats.connection.subscribe(subject, {
+      callback: (error, message) => {
+        if (error === null) this.#answering.get(message.string())?.abort(CANCELLED);
+      },
+    });
+  }
+
   async #answer(
     { data, reply, headers: sent }: Msg,
     answer: (request: Uint8Array, signal: AbortSignal, user?: string) => Promise<Uint8Array>,
@@ -230,20 +260,23 @@ export class Requests {
     const { connection } = this.#nats;
     const asker = new AbortController();
     this.#answering.set(reply, asker);
-    const end = sent?.has(ENDS)
-      ? connection.subscribe(endOf(reply), { max: 1, callback: () => asker.abort() })
-      : undefined;
-    const signal = end === undefined ? asker.signal : AbortSignal.any([asker.signal, closing]);
+    const isLong = sent?.has(ENDS) === true;
+    const end =
+      isLong && sent.get(ENDS) !== BY_PART
+        ? connection.subscribe(endOf(reply), { max: 1, callback: () => asker.abort() })
+        : undefined;
+    if (isLong && closing.aborted) asker.abort(CANCELLED);
+    const { signal } = asker;
     try {
       const bytes = await answer(data, signal, sent?.get(USER) || undefined);
       const isPaced = bytes.length > SHORT_BYTES_MAX && reply.includes(PACED);
-      const sending = this.#send(reply, bytes, isPaced ? asker.signal : undefined);
+      const sending = this.#send(reply, bytes, isPaced ? signal : undefined);
       if (isPaced) this.#sending.set(signal, sending);
       await sending;
     } catch {
       // If this worker is closing, the asking worker is sent to another one. In all other cases it
       // has left, or times out and retries.
-      if (end !== undefined && closing.aborted)
+      if (isLong && closing.aborted)
         this.#publish(reply, "", { headers: headers(NO_RESPONDERS, "Closing") });
     } finally {
       this.#answering.delete(reply);

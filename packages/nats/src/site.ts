@@ -74,6 +74,8 @@ export class Site {
   readonly snapshots: Snapshots;
   /** Called when the connection to NATS is interrupted, and when it is back. */
   onConnection: ((isConnected: boolean) => void) | undefined;
+  /** Called when another worker compares its clock, which it does before it serves. */
+  onWorker: ((id: string) => void) | undefined;
   readonly #nats: Nats;
   /** A dot of each cluster that has moved into this site, or into one that it copies. */
   readonly #origins: VersionVector;
@@ -255,7 +257,7 @@ export class Site {
   compareClocks(
     id: string,
   ): (hear: (timeMs: number, worker: string | undefined) => void) => Promise<void> {
-    const ask = compareClocks(this.#nats, this.name, id);
+    const ask = compareClocks(this.#nats, this.name, id, (worker) => this.onWorker?.(worker));
     return (hear) => (this.#isConnected ? ask(hear) : Promise.resolve());
   }
 

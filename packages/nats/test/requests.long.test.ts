@@ -212,9 +212,15 @@ describe.skipIf(natsVersion === undefined)(`requests between workers${skipped}`,
     leaving.abort(new Error("left"));
     await expect(asked).rejects.toThrow("left");
     await expect.poll(() => ended).toBe(1);
+    const abandoned = ask(7, "wait", new AbortController().signal);
+    abandoned.catch(() => undefined);
+    await expect.poll(() => begun).toBe(2);
+    asker!.requests.abandonWaits();
+    await expect(abandoned).rejects.toMatchObject({ applied: "unknown" });
+    await expect.poll(() => ended).toBe(2);
     const again = ask(7, "wait", new AbortController().signal);
     again.catch(() => undefined);
-    await expect.poll(() => begun).toBe(2);
+    await expect.poll(() => begun).toBe(3);
     await serving.close();
     await expect(again).rejects.toMatchObject({ applied: "no" });
   });

@@ -15,13 +15,18 @@ export class SiteClocks {
   #timer: NodeJS.Timeout | undefined;
   /** Whether NATS reported its time in the last round. NATS 2.9 never does. */
   #hasLogReplied = false;
+  /** The boot ids of the workers that have replied or asked since the last round began. */
+  #workers = new Set<string>();
+  /** Called when a worker no longer replies. */
+  onSilence: (() => void) | undefined;
 
   /**
    * Await it before serving: this machine may share a wrong clock with NATS. It takes a second,
    * because the number of workers is not known.
    * @param run the boot id
    */
-  async start(site: Pick<Site, "compareClocks">, run: string): Promise<void> {
+  async start(site: Pick<Site, "compareClocks" | "onWorker">, run: string): Promise<void> {
+    site.onWorker = (worker) => void this.#workers.add(worker);
     this.#ask = site.compareClocks(run);
     this.#timer = setInterval(() => void this.#measure(), MEASURE_MS).unref();
     await this.#measure();
@@ -52,12 +57,16 @@ export class SiteClocks {
   async #measure(): Promise<void> {
     const question = this.#clock.now().ask();
     let hasLogReplied = false;
+    const expected = [...this.#workers];
+    this.#workers = new Set();
     await this.#ask?.((timeMs, worker) => {
+      if (worker !== undefined) this.#workers.add(worker);
       const reply = { timeMs, correctionMs: 0 };
       const isInTime = this.#clock.now().hear(question, worker ?? LOG_CLOCK, reply);
       if (isInTime && worker === undefined) this.#hasLogReplied = hasLogReplied = true;
     });
     this.#hasLogReplied = hasLogReplied;
     this.#clock.now().end(question);
+    if (!expected.every((worker) => this.#workers.has(worker))) this.onSilence?.();
   }
 }

@@ -116,7 +116,10 @@ export class Worker implements Incarnation {
   start(): void {
     const { site, config, edge } = this.#parts;
     this.loop.start();
+    // Otherwise a watch would notice only at the end of its wait that no reply is coming.
+    this.#clocks.onSilence = () => site.requests.abandonWaits();
     site.onConnection = (isConnected) => {
+      if (isConnected) site.requests.abandonWaits();
       if (isConnected) void this.#noteBack();
       else edge.output.note({ level: "warn", event: "NATS is lost: updates fail", fields: {} });
     };
@@ -227,7 +230,8 @@ export class Worker implements Incarnation {
     const ask = this.#asking("worker", (signal) => site.requests.flush(signal));
     this.#saver.start();
     this.#serving = site.requests.serve(config.parts, async (bytes, signal, user?: string) => {
-      const { request, at, storageBytes } = decodeWorkerRequest(bytes);
+      const { request: sent, at, storageBytes, lastPart = last } = decodeWorkerRequest(bytes);
+      const request = lastPart > last && sent.type === "changes" ? { ...sent, waitMs: 0 } : sent;
       const reply = await ask(request, signal, at, { user, storageBytes, bytes: bytes.length });
       return encodeWorkerReply({ type: "workerReply", reply, first, last });
     });

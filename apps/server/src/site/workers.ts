@@ -50,6 +50,8 @@ export interface Asked<R extends ClientRequest = ClientRequest> {
   readonly request: R;
   /** For a read that was answered before: the clock of that reply. */
   readonly at?: VersionVector | undefined;
+  /** For a wait for changes: the last part that it is meant to cover. */
+  readonly lastPart?: number | undefined;
   /** By `performance.now()`. */
   readonly untilMs: number;
   readonly signal: AbortSignal;
@@ -105,19 +107,24 @@ export class Workers {
    * For each part, where the share ends of the worker that has last answered for it. Until one has,
    * it is taken to have all the rest, so that it is not asked twice.
    */
-  readonly #lasts: number[];
+  readonly #lasts: (number | undefined)[];
 
   constructor(parts: WorkersParts) {
     this.name = parts.name;
     this.range = parts.range;
     this.#parts = parts;
     this.#all = Array.from({ length: this.range.count }, (_, part) => part);
-    this.#lasts = this.#all.map(() => this.range.count - 1);
+    this.#lasts = this.#all.map(() => undefined);
   }
 
   /** How many workers {@link askAll} will ask, as far as is known. */
   count(parts: readonly number[] = this.#all): number {
-    return this.#onePerWorker(parts).length;
+    return this.onePerWorker(parts).length;
+  }
+
+  /** Whether a worker has answered for each of these parts before. */
+  knows(parts: readonly number[] = this.#all): boolean {
+    return parts.every((part) => this.#answers(part) || this.#lasts[part] !== undefined);
   }
 
   /**
@@ -134,8 +141,10 @@ export class Workers {
     const { signal, at, user, storageBytes } = asked;
     const isOfDevice = asked.request.type === "changes" && asked.request.device !== undefined;
     let { untilMs } = asked;
-    for (;;) {
-      const request = withTimeLeft(asked.request, Math.ceil(asked.untilMs - performance.now()));
+    const firstMs = performance.now();
+    for (let nowMs = firstMs; ; nowMs = performance.now()) {
+      const rest = withoutWaited(asked.request, nowMs - firstMs);
+      const request = withTimeLeft(rest, Math.ceil(asked.untilMs - nowMs));
       if (this.#answers(part)) {
         const from = isWrite(request) ? { user, storageBytes, bytes: 0 } : undefined;
         return successful(part, { ...this.range, reply: await askOwn(request, signal, at, from) });
@@ -153,6 +162,13 @@ export class Workers {
         if (!mayRepeat || performance.now() >= untilMs) throw this.#failure(request, error);
       }
       await sleep(AGAIN_MS, undefined, { signal });
+      // A worker that hangs would keep the repeated wait without a word, so it must answer first.
+      if (request.type === "changes" && request.waitMs > 0)
+        await this.ask(part, {
+          ...asked,
+          untilMs,
+          request: { ...request, since: undefined, waitMs: 0 },
+        });
     }
   }
 
@@ -163,31 +179,38 @@ export class Workers {
    * is asked for next.
    *
    * @param parts in order
+   * @param known replies that have arrived already
    * @throws FailedRequest
    */
   async askAll<R extends ClientRequest>(
     asked: Asked<R>,
     parts: readonly number[] = this.#all,
+    known: readonly PartReply<R>[] = [],
   ): Promise<readonly PartReply<R>[]> {
-    const responses: PartReply<R>[] = [];
-    for (let left = parts; left.length > 0;) {
-      const asking = this.#onePerWorker(left).map((part) => this.ask(part, asked));
+    const responses = [...known];
+    const isLeft = (part: number): boolean => !responses.some((range) => hasPart(range, part));
+    for (let left = parts.filter(isLeft); left.length > 0; left = left.filter(isLeft)) {
+      const asking = this.onePerWorker(left).map((part) => this.ask(part, asked));
       responses.push(...(await Promise.all(asking)));
-      left = left.filter((part) => !responses.some((range) => hasPart(range, part)));
     }
     return responses;
   }
 
   /** Of parts in order, the first that each worker has, as far as is known. */
-  #onePerWorker(parts: readonly number[]): number[] {
+  onePerWorker(parts: readonly number[] = this.#all): number[] {
     const chosen: number[] = [];
     let last = -1;
     for (const part of parts) {
       if (part <= last) continue;
       chosen.push(part);
-      last = this.#answers(part) ? this.range.last : (this.#lasts[part] as number);
+      last = this.lastOf(part);
     }
     return chosen;
+  }
+
+  /** Where the share ends of the worker that has a part, as far as is known. */
+  lastOf(part: number): number {
+    return this.#answers(part) ? this.range.last : (this.#lasts[part] ?? this.range.count - 1);
   }
 
   #answers(part: number): boolean {
@@ -197,10 +220,10 @@ export class Workers {
   async #send(
     part: number,
     request: ClientRequest,
-    { at, signal, user, storageBytes }: Asked,
+    { at, lastPart, signal, user, storageBytes }: Asked,
   ): Promise<Omit<WorkerReply, "type">> {
     const quota = isWrite(request) && { storageBytes };
-    const bytes = encodeWorkerRequest({ type: "workerRequest", request, at, ...quota });
+    const bytes = encodeWorkerRequest({ type: "workerRequest", request, at, lastPart, ...quota });
     const leftMs = "timeoutMs" in request ? request.timeoutMs : 0;
     const waitMs = "waitMs" in request ? request.waitMs : 0;
     const silenceMs = isWrite(request) ? leftMs : Math.min(leftMs, waitMs + SILENCE_MS);
@@ -232,6 +255,12 @@ export class Workers {
     });
     return new FailedRequest(isSilent ? { ...reply, detail: "part-unavailable" } : reply);
   }
+}
+
+/** A wait for changes that is repeated ends when the first would have. */
+function withoutWaited(request: ClientRequest, waitedMs: number): ClientRequest {
+  if (request.type !== "changes" || waitedMs === 0) return request;
+  return { ...request, waitMs: Math.max(0, Math.floor(request.waitMs - waitedMs)) };
 }
 
 /** @throws FailedRequest */

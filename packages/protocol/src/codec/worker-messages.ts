@@ -32,6 +32,11 @@ export interface WorkerRequest {
   readonly at: VersionVector | undefined;
   /** For a write: the quota of its user. A worker without quotas ignores it. */
   readonly storageBytes?: number | undefined;
+  /**
+   * For a wait for changes: the last part that the receiver is believed to have. If its share ends
+   * before, it replies at once, so that no part goes unwatched.
+   */
+  readonly lastPart?: number | undefined;
 }
 
 export interface WorkerReply {
@@ -54,12 +59,16 @@ interface SentRequest extends WorkerRequest {
 }
 
 export const WORKER_REQUESTS: MessageSet<WorkerRequest> = messageSet<
-  Omit<WorkerRequest, "storageBytes">
+  Omit<WorkerRequest, "storageBytes" | "lastPart">
 >("worker request", {
   workerRequest: {
     code: 97,
     fields: { request: message(CLIENT_REQUESTS), at: optional(versionVector) },
-    optional: { storageBytes: count, instead: packed(message(CLIENT_REQUESTS), SERVER_SCAN) },
+    optional: {
+      storageBytes: count,
+      lastPart: count,
+      instead: packed(message(CLIENT_REQUESTS), SERVER_SCAN),
+    },
   },
 });
 

@@ -11,11 +11,8 @@ import { abridged, type GatheredReply } from "@vclock/protocol/internal";
 import { partsToFollow } from "../place.js";
 import type { Asked, PartReply, Workers } from "../workers.js";
 
-/**
- * How long a worker is asked to wait for a change. If it fails meanwhile, its changes are late by
- * as much.
- */
-const WAIT_MS_MAX = 5_000;
+/** One error ends all waits, because a new one would take longer to make than the request. */
+const ENOUGH = new Error("the reply is not needed any more");
 
 type Following = Asked<ChangesRequest>;
 type Part = PartReply<ChangesRequest>;
@@ -31,45 +28,74 @@ export async function changesTogether(workers: Workers, asked: Following): Promi
 
 async function gather(workers: Workers, asked: Following): Promise<ChangesReply> {
   const { request } = asked;
-  const { since, waitMs } = request;
-  const waitUntilMs = performance.now() + waitMs;
   const followed = partsToFollow(request, workers.range);
   const limit = Math.ceil(request.limit / workers.count(followed));
   const atOnce = { ...asked, request: { ...request, limit, waitMs: 0 } };
-  for (;;) {
+  if (request.since === undefined) {
     const parts = await workers.askAll(atOnce, followed);
-    const newest = parts.reduce((all, { reply }) => all.merge(reply.clock), VersionVector.empty);
-    if (since === undefined) return join(workers.name, request, parts, newest);
-    const leftMs = waitUntilMs - performance.now();
-    if (!parts.every(isQuiet)) {
-      const isLevel = parts.every(({ reply }) => reply.clock.equals(newest));
-      if (isLevel || !parts.every(isComplete)) return join(workers.name, request, parts);
-      // Asks again at the newest clock. Otherwise the client would get the newest changes
-      // repeatedly, until the slowest worker has them.
-      const level = { ...atOnce, request: { ...atOnce.request, session: newest } };
-      return join(workers.name, request, await workers.askAll(level, followed));
-    }
-    if (leftMs <= 0) return join(workers.name, request, parts);
-    await untilChange(workers, asked, parts, Math.min(leftMs, WAIT_MS_MAX));
+    return join(workers.name, request, parts, merge(parts.map(({ reply }) => reply.clock)));
   }
+  const waitUntilMs = performance.now() + request.waitMs;
+  // Workers of earlier releases ignore `lastPart`, so their shares must be known before the wait.
+  if (request.waitMs > 0 && !workers.knows(followed)) await workers.askAll(atOnce, followed);
+  let first: readonly Part[] | undefined;
+  while (first === undefined) {
+    const waitMs = Math.ceil(waitUntilMs - performance.now());
+    first = waitMs > 0 ? await untilChange(workers, atOnce, followed, waitMs) : [];
+  }
+  return join(workers.name, request, await levelled(workers, atOnce, followed, first));
 }
 
-/** Returns when one of the workers has a change to report, or at the deadline. */
+/**
+ * @returns the first reply with a change, or else all replies when the wait is over. `undefined`
+ *   if a worker has fewer parts than expected, so that the wait must start over
+ */
 async function untilChange(
   workers: Workers,
   asked: Following,
-  parts: readonly Part[],
+  followed: readonly number[] | undefined,
   waitMs: number,
-): Promise<void> {
+): Promise<readonly Part[] | undefined> {
   const enough = new AbortController();
-  const signal = AbortSignal.any([asked.signal, enough.signal]);
-  const waits = parts.map(async ({ part, reply }) => {
-    const request = { ...asked.request, since: reply.next, waitMs };
-    if (isQuiet(await workers.ask(part, { ...asked, signal, request }))) throw new Error("quiet");
-  });
-  // If all workers are quiet or fail, the next round of `gather` finds that out.
-  await Promise.any(waits).catch(() => undefined);
-  enough.abort();
+  const end = (): void => enough.abort(ENOUGH);
+  asked.signal.throwIfAborted();
+  asked.signal.addEventListener("abort", end);
+  const waiting = { ...asked, signal: enough.signal, request: { ...asked.request, waitMs } };
+  try {
+    return await new Promise((resolve, reject) => {
+      const waits = workers.onePerWorker(followed).map(async (part) => {
+        const lastPart = workers.lastOf(part);
+        const response = await workers.ask(part, { ...waiting, lastPart });
+        if (!isQuiet(response)) resolve([response]);
+        else if (response.last < lastPart) resolve(undefined);
+        return response;
+      });
+      Promise.all(waits).then(resolve, reject);
+    });
+  } finally {
+    asked.signal.removeEventListener("abort", end);
+    end();
+  }
+}
+
+/**
+ * Adds the replies of the other workers, at a clock that covers the changes. Otherwise the client
+ * would get these changes repeatedly, until the slowest worker has passed them.
+ */
+async function levelled(
+  workers: Workers,
+  asked: Following,
+  followed: readonly number[] | undefined,
+  known: readonly Part[],
+): Promise<readonly Part[]> {
+  const askAt = (clock: VersionVector, have: readonly Part[]): Promise<readonly Part[]> => {
+    const session = asked.request.session?.merge(clock) ?? clock;
+    return workers.askAll({ ...asked, request: { ...asked.request, session } }, followed, have);
+  };
+  const parts = await askAt(newestOf(known), known);
+  const newest = newestOf(parts);
+  const level = parts.filter(({ reply }) => reply.clock.dominates(newest));
+  return level.length === parts.length || !parts.every(isComplete) ? parts : askAt(newest, level);
 }
 
 /**
@@ -85,7 +111,7 @@ function join(
   const replies = parts.map(({ reply }) => reply);
   const isAll = parts.every(isComplete);
   const next = isAll ? clock : meet(replies.map((reply) => reply.next));
-  const floor = replies.reduce((all, reply) => all.merge(reply.floor), VersionVector.empty);
+  const floor = merge(replies.map((reply) => reply.floor));
   // Two workers may have the same part.
   const changed = new Map(
     replies.flatMap(({ changes }) => changes.map((each) => [each.key, each])),
@@ -97,7 +123,7 @@ function join(
     changes,
     next,
     clock,
-    newest: replies.reduce((all, reply) => all.merge(reply.clock), VersionVector.empty),
+    newest: newestOf(parts).merge(clock),
     floor,
     server,
     unmerged,
@@ -142,6 +168,15 @@ function isComplete({ reply }: Part): boolean {
 function isQuiet(part: Part): boolean {
   const { changes, receipts = [] } = part.reply;
   return changes.length === 0 && receipts.length === 0 && isComplete(part);
+}
+
+/** The clock of the newest data in these replies. A quiet reply is true of older clocks too. */
+function newestOf(parts: readonly Part[]): VersionVector {
+  return merge(parts.filter((part) => !isQuiet(part)).map(({ reply }) => reply.clock));
+}
+
+function merge(clocks: readonly VersionVector[]): VersionVector {
+  return clocks.reduce((all, clock) => all.merge(clock), VersionVector.empty);
 }
 
 function meet([first = VersionVector.empty, ...others]: readonly VersionVector[]): VersionVector {

@@ -1,12 +1,12 @@
 import { VersionVector } from "@vclock/clock";
 import { type ChangesRequest, type KeysRequest, partOf, type ReadRequest } from "@vclock/protocol";
 import fc from "fast-check";
-import { expect, it } from "vitest";
+import { expect, it, vi } from "vitest";
 import { clockAt, eu, FakeSite, PARTS, type Write } from "../../../test/support/fake-site.js";
 import { changesTogether } from "./changes-together.js";
 import { listTogether } from "./pages.js";
 import { readTogether } from "./read-together.js";
-import { type Asked, Workers } from "../workers.js";
+import { type Asked, type Post, Workers } from "../workers.js";
 
 const names = ["a", "b", "c", "d", "e", "f", "g", "h", "m", "\uFFFF", "🙂"].map(
   (letter) => `k${letter}`,
@@ -207,6 +207,25 @@ it("a device gets the changes of its prefixes while a worker without them is dow
   const { changes } = await changesTogether(site.asker, asking(request));
   expect(site.workers).toHaveLength(2);
   expect(changes.map((change) => change.key).toSorted()).toEqual(["{a}1", "{b}1"]);
+});
+
+it("a change ends the other waits, and costs each of these workers one more request", async () => {
+  const site = new FakeSite([0, 4], () => 0.999);
+  const { asker } = site;
+  await asker.askAll(asking(list));
+  site.log.push({ key: names.find((name) => partOf(name, PARTS) < 4) ?? "", isDelete: false });
+  const ask = vi.spyOn<Post, "ask">(site, "ask");
+  const position = { since: VersionVector.empty, session: undefined };
+  const terms = { id: 1, prefix: "", limit: 4, waitMs: 24_000, timeoutMs: 1 };
+  const request: ChangesRequest = { type: "changes", ...terms, ...position };
+  const reply = await changesTogether(asker, asking(request));
+  expect(reply).toMatchObject({ changes: [{}], next: clockAt(1) });
+  const sent = ask.mock.calls.map(([part, , { signal }]) => [part, signal?.aborted]);
+  expect(sent).toEqual([
+    [0, true],
+    [4, true],
+    [4, undefined],
+  ]);
 });
 
 function order(a: string, b: string): number {
