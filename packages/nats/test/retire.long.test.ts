@@ -250,6 +250,30 @@ describe.skipIf(!isNatsFrom(12))("a retired site", { timeout: 180_000 }, () => {
     await site.guardLogs();
     expect((await site.trimmed()).get(site.id)).toBe(counterAfter(2));
   });
+
+  it("is taken from a copy with a hole that is too long for NATS to list", async () => {
+    const eu = await Region.start("eu");
+    const [us, ap] = await Promise.all([Region.start("us", eu), Region.start("ap", eu)]);
+    await eu.copy(ap);
+    await ap.copy(eu, us);
+    const atUs = await Worker.start(await us.site());
+    await atUs.write("first");
+    await expect.poll(() => ap.lastOf("us"), PATIENT).toBe(1);
+    await ap.nats.kill();
+    // As if us had dropped ap, and had written and trimmed that many entries.
+    const end = 300_000;
+    await us.streams((streams) => streams.purge("VC_us", { seq: end }));
+    const connection = await connect({ servers: us.nats.addresses });
+    onTestFinished(() => connection.close());
+    await connection.request("vc.op.us.0.0.m");
+    await ap.nats.start();
+    await expect.poll(() => ap.lastOf("us"), PATIENT).toBe(end);
+    await us.nats.kill();
+
+    expect(await retireSites(eu.to, ["us"])).toMatchObject([{ end }]);
+    const { state } = await eu.streams((streams) => streams.info("VC_eu_us"));
+    expect(state).toMatchObject({ first_seq: end, last_seq: end });
+  });
 });
 
 async function* nothing(): AsyncGenerator<Uint8Array> {

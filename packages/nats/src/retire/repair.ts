@@ -4,7 +4,7 @@
  *
  * @see SPEC.md S-17
  */
-import { JetStreamApiError, StorageType, type StreamInfo } from "@nats-io/jetstream";
+import { JetStreamApiError, StorageType } from "@nats-io/jetstream";
 import { planEnd, type Repair, type SurvivingCopy } from "@vclock/replica/internal";
 import { type Attempts, attemptsWithin, hasLeader } from "../attempts.js";
 import { hasVersion } from "../connection.js";
@@ -19,6 +19,8 @@ export type Holder = Survivor & Pick<SurvivingCopy, "saved">;
 
 interface Copy extends Holder, SurvivingCopy {
   readonly stream: string;
+  /** A mirror has a hole if its log was trimmed too early. */
+  readonly hasHoles: boolean;
 }
 
 /** What is read and appended at once. */
@@ -74,7 +76,7 @@ export async function repairCopies(
 ): Promise<{ readonly end: number; readonly skipping: ReadonlySet<string> }> {
   const skipping = new Set<string>();
   const step = async (): Promise<number | undefined> => {
-    const { end, repairs } = planEnd(await Promise.all(holders.map((each) => copyAt(each, lost))));
+    const { end, repairs } = planEnd(await copiesAt(holders, lost));
     const [repair] = repairs;
     if (repair === undefined) return end;
     if (repair.type === "skip") skipping.add(repair.target.name);
@@ -97,17 +99,48 @@ export async function recordEnd(survivor: Survivor, lost: string, end: number): 
   });
 }
 
-async function copyAt(holder: Holder, lost: string): Promise<Copy> {
-  const stream = streamOf(lost, holder.name);
-  const info = await holder.nats.manager.streams.info(stream, { deleted_details: true });
-  // Another server than the leader may not know the newest entries.
-  if (!hasLeader(info)) throw new Error(`${stream} has no leader`);
-  return { ...holder, stream, first: firstOf(info), last: info.state.last_seq };
+/** The shortest comes first, and is repaired next. So only the entries after its last count. */
+async function copiesAt(holders: readonly Holder[], lost: string): Promise<Copy[]> {
+  const copies = await Promise.all(holders.map((each) => copyAt(each, lost)));
+  const after = Math.min(...copies.map(({ last }) => last));
+  const withFirst = async (copy: Copy): Promise<Copy> =>
+    copy.hasHoles && copy.last > after ? { ...copy, first: await nextOf(copy, after) } : copy;
+  return Promise.all(copies.toSorted((a, b) => a.last - b.last).map(withFirst));
 }
 
-/** A mirror has a hole if its log was trimmed too early. Only the entries after that count. */
-function firstOf({ state }: StreamInfo): number {
-  return Math.max(state.first_seq, (state.deleted?.at(-1) ?? 0) + 1);
+async function copyAt(holder: Holder, lost: string): Promise<Copy> {
+  const stream = streamOf(lost, holder.name);
+  const info = await holder.nats.manager.streams.info(stream);
+  // Another server than the leader may not know the newest entries.
+  if (!hasLeader(info)) throw new Error(`${stream} has no leader`);
+  const { first_seq: first, last_seq: last, num_deleted } = info.state;
+  return { ...holder, stream, first, last, hasHoles: num_deleted > 0 };
+}
+
+/**
+ * The oldest entry of a copy after a given one; above `last` if there is none. NATS could list the
+ * numbers in a hole, but a long list does not get from one site to another.
+ */
+async function nextOf({ nats, stream, last }: Copy, after: number): Promise<number> {
+  let next: number | undefined;
+  const found = (sequence: number | undefined): void => {
+    next ??= sequence;
+    puller.close();
+  };
+  const puller = await Puller.open({
+    nats,
+    stream,
+    filters: [],
+    isOutline: true,
+    after,
+    message: ({ sequence }) => (sequence > after ? found(sequence) : undefined),
+    reached: (sequence) => found(sequence >= last ? last + 1 : undefined),
+    probed: () => undefined,
+  });
+  puller.flow(false);
+  await puller.ended;
+  if (next === undefined) throw new Error(`a server of ${stream} lags behind`);
+  return next;
 }
 
 /** @throws if the copy has not advanced */
