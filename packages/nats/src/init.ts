@@ -34,6 +34,7 @@ import {
   parseDescription,
   streamOf,
 } from "./names.js";
+import { checkOrigins } from "./origins.js";
 import { isLimited, unlimit } from "./retention.js";
 import { isClosed, recordedEnd } from "./retire/closed-copy.js";
 import { inherit, retiredAt, retiredName } from "./retire/inherit.js";
@@ -266,7 +267,9 @@ class Plan {
         },
       );
     }
-    const retired = await this.#inherit(name, { name: site, nats: await natsAt(this.#nats, api) });
+    const source = { name: site, nats: await natsAt(this.#nats, api) };
+    await checkOrigins({ name, nats: this.#nats }, source);
+    const retired = await this.#inherit(name, source);
     for (const third of await copiedBy(site, manager, this.#attempt))
       if (!retired.includes(third)) this.needed.set(third, site);
     const stream = streamOf(site, name);

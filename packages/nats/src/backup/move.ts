@@ -73,23 +73,36 @@ export async function moveIntoSite(
 
 async function move(site: Site, log: OwnLog, cluster: MovingCluster): Promise<MoveReport> {
   const { id, name, parts: count, patterns } = site;
-  const { origin, copiers = {}, isUsed } = await log.read();
+  const { origin, isUsed } = await log.read();
   if (origin !== undefined && !cluster.clock.covers(origin))
     throw notNew(`site ${name} has the data of another cluster`);
-  if (isUsed && origin !== undefined && cluster.movedTo === id) return { id, isNew: false };
-  if (isUsed) throw notNew(`workers have run in site ${name}`);
-  // Their copies of the log would not say that it starts with a snapshot.
-  if (site.logs.length > 1 || Object.keys(copiers).length > 0)
-    throw notNew(`site ${name} is connected to other sites`);
+  if (origin !== undefined && cluster.movedTo === id) {
+    // Snapshots are cleared before a cluster closes, so this one is complete. It must stay: a
+    // worker may be loading it, although the log is still empty.
+    const snapshots = await site.snapshots.list();
+    if (snapshots.some(({ clock }) => clock?.covers(origin))) return { id, isNew: !isUsed };
+  }
+  await checkNew(site, log);
   const destination = { id, parts: { count, patterns } };
   await cluster.confirm(destination);
+  // The operator may have taken minutes to agree.
+  await checkNew(site, log);
   // The cluster may have served again since an earlier call saved a snapshot.
   await site.snapshots.clear();
   const { clock, pieces } = await cluster.close(destination);
   await log.setOrigin(newestOf(clock));
-  if ((await log.read()).isUsed) throw notNew(`a worker of site ${name} has started meanwhile`);
+  await checkNew(site, log);
   await site.snapshots.save({ first: 0, last: count - 1, clock }, pieces);
   return { id, isNew: true };
+}
+
+/** @throws {SiteMismatchError} if a worker, or another site, would go on without the snapshot */
+async function checkNew({ name, logs }: Site, log: OwnLog): Promise<void> {
+  const { copiers = {}, isUsed } = await log.read();
+  if (isUsed) throw notNew(`workers have run in site ${name}`);
+  // Their copies of the log would not say that it starts with a snapshot.
+  if (logs.length > 1 || Object.keys(copiers).length > 0)
+    throw notNew(`site ${name} is connected to other sites`);
 }
 
 function notNew(message: string): SiteMismatchError {
