@@ -95,8 +95,8 @@ testSeeds("a restored device waits for receipts", { variable, long: "1-3", full:
   simulateDevices(seed, RESTORED),
 );
 
-it("an edit stays shown if its user signs in while the worker is down", async () => {
-  expect((await runSeeds(763, 1, (seed) => simulateDevices(seed, RANDOM))).failures).toEqual([]);
+it.each([763, 1_853])("an edit stays shown after a sign-in, in seed %i", async (seed) => {
+  expect((await runSeeds(seed, 1, (each) => simulateDevices(each, RANDOM))).failures).toEqual([]);
 });
 
 const staysCopied: Canary = {

@@ -6,7 +6,7 @@
  */
 import type { ChangesReply, ChangesRequest } from "@vclock/protocol";
 import { needsOtherWorker } from "../failure.js";
-import { listActivePrefixes, type Refused, sessionOf, listWantedPrefixes } from "../meta.js";
+import { listActivePrefixes, sessionOf, listWantedPrefixes } from "../meta.js";
 import { allow, isWorthRetrying, refuse, revoke } from "../prefixes.js";
 import type { StateChanges, Failure } from "../state.js";
 import type { Answer } from "../network/connection.js";
@@ -65,6 +65,15 @@ export class Access {
     if (this.#groups.length === 0) return false;
     const active = listActivePrefixes(this.#core.meta);
     return this.#groups.some((group) => group.some((prefix) => active.includes(prefix)));
+  }
+
+  /**
+   * In a site, a check can wait for a worker. If Ann's edit overtook it, the prefix would still
+   * count as denied, and the edit would vanish from her screen for a while (D-6).
+   */
+  get blocksPushes(): boolean {
+    const isSite = (this.#connector.ready?.parts.count ?? 1) > 1;
+    return isSite && this.#groups.flat().some((prefix) => this.#mayBeOutdated(prefix));
   }
 
   /** Checks prefixes for which a request was denied, with a fresh token. */
@@ -129,20 +138,20 @@ export class Access {
   }
 
   /**
-   * A group whose worker is down must not hold up the others. If a pull is denied, it is checked
-   * again.
-   *
-   * A prefix that was denied before Ann signed in is left to the pulls, too. Otherwise her edit
-   * there could arrive before the next check, and would vanish from her screen until then (D-6).
+   * A group whose worker is down must not hold up the others, or the pushes. So its outdated
+   * denials end. If a pull is denied, it is checked again.
    */
   #postpone(group: readonly string[]): void {
-    const { meta, nowMs } = this.#core;
-    this.#retryAtMs = Math.min(this.#retryAtMs, nowMs + WORKER_RETRY_MS);
-    const isOpen = ({ prefix, state, isRevoked }: Refused): boolean =>
-      group.includes(prefix) && state === "denied" && !isRevoked && !this.#isInScope(prefix);
-    const open = this.#connector.isSignedIn ? meta.refused.filter(isOpen) : [];
-    const prefixes = open.map(({ prefix }) => prefix);
-    this.#decide((delta) => allow(delta, prefixes));
+    this.#retryAtMs = Math.min(this.#retryAtMs, this.#core.nowMs + WORKER_RETRY_MS);
+    const outdated = group.filter((prefix) => this.#mayBeOutdated(prefix));
+    this.#decide((delta) => allow(delta, outdated));
+  }
+
+  /** Whether the prefix may have been denied only because the user had not signed in yet. */
+  #mayBeOutdated(prefix: string): boolean {
+    const refusal = this.#core.meta.refused.find((each) => each.prefix === prefix);
+    const isOpen = refusal?.state === "denied" && !refusal.isRevoked && !this.#isInScope(prefix);
+    return isOpen && this.#connector.isSignedIn;
   }
 
   /**

@@ -49,7 +49,8 @@ export class Machine {
     this.#reach.advance();
     this.#waits.advance(this.#pusher.error === SIGNED_OUT && !this.#connector.isSignedIn);
     this.#puller.advance();
-    if (this.#waits.allowsPush) this.#pusher.advance(input.type === "editing");
+    if (this.#waits.allowsPush && !this.#access.blocksPushes)
+      this.#pusher.advance(input.type === "editing");
     // Runs again to schedule the timeouts of the requests that were just sent.
     this.#connector.advance();
     return { effects: core.effects, wakeAtMs: core.wakeAtMs, syncStatus: this.#syncStatus() };
