@@ -74,7 +74,7 @@ export async function moveIntoSite(
 async function move(site: Site, log: OwnLog, cluster: MovingCluster): Promise<MoveReport> {
   const { id, name, parts: count, patterns } = site;
   const { origin, isUsed } = await log.read();
-  if (origin !== undefined && !cluster.clock.covers(origin))
+  if (origin !== undefined && cluster.movedTo !== id && !cluster.clock.covers(origin))
     throw notNew(`site ${name} has the data of another cluster`);
   if (origin !== undefined && cluster.movedTo === id) {
     // Snapshots are cleared before a cluster closes, so this one is complete. It must stay: a

@@ -55,6 +55,17 @@ describe("a value that expires", () => {
     expect(expired(sites, "eu")).toBe(0);
   });
 
+  it("is deleted by another site when it expires, if its own was retired", () => {
+    const sites = started();
+    sites.ask("e1", updateOf("k", "a", { ttlMs: TTL_MS }), "writeReply");
+    for (const name of ["e1", "e2"]) sites.crash(name);
+    sites.step("u1", { type: "ended", site: sites.log("eu").id, last: 1 });
+    live(sites, TTL_MS - 2_000);
+    expect(expired(sites, "us")).toBe(0);
+    live(sites, 4_000);
+    expect(expired(sites, "us")).toBe(1);
+  });
+
   it("is deleted by another site if nothing new came from its own for as long as it was to stay", () => {
     const sites = started();
     sites.ask("e1", updateOf("k", "a", { ttlMs: TTL_MS }), "writeReply");

@@ -3,8 +3,8 @@
  * but the first.
  *
  * Values of another site are that site's task. If its log has had nothing new for the whole TTL of
- * a value, this site deletes the value, too. It does so at once if the log is gone, or never was
- * one, as with the servers of a cluster that has moved here.
+ * a value, this site deletes the value, too. It does so at once if the log has ended:
+ * its site was retired, or it stands for a server of a cluster that has moved here.
  *
  * @see SPEC.md S-8
  */
@@ -43,7 +43,8 @@ export class SiteExpiries implements ExpiryRules {
 
   awayMs(node: NodeId, sinceMs: number): number {
     const log = this.#logs.get(node);
-    if (log === undefined || node === this.#core.site.site) return Number.POSITIVE_INFINITY;
+    const hasEnded = log === undefined || Number.isFinite(log.counterMax);
+    if (hasEnded || node === this.#core.site.site) return Number.POSITIVE_INFINITY;
     return this.#core.nowMs - Math.max(sinceMs, log.endSinceMs) - HEAD_START_MS;
   }
 
