@@ -16,6 +16,7 @@ import { sites } from "./benchmarks/sites.js";
 import { slowDisk } from "./benchmarks/slow-disk.js";
 import { spaces } from "./benchmarks/spaces.js";
 import { systems } from "./benchmarks/systems.js";
+import { workers } from "./benchmarks/workers.js";
 import { year } from "./benchmarks/year.js";
 
 export const BENCHMARKS: readonly Benchmark[] = [
@@ -30,6 +31,7 @@ export const BENCHMARKS: readonly Benchmark[] = [
   removals,
   presence,
   devices,
+  workers,
   network,
   browser,
   records,

@@ -62,8 +62,11 @@ const FLAGS = {
   systems: option(text("NAMES"), "compare only these, such as vclock,etcd or vclock,yjs"),
   repetitions: option(COUNT, "repeat each measurement N times; figures are medians"),
   keys: option(COUNT, "keys in the store; of large-store, in the large ones"),
-  devices: option(COUNT, "of devices: how many are idle; default: 10000"),
-  cases: option(text("NAMES"), "of network and year: only these, such as first-sync,files"),
+  devices: option(COUNT, "of devices and workers: how many; default: 10000 and 2000"),
+  cases: option(
+    text("NAMES"),
+    "of network, year and workers: only these, such as first-sync,files",
+  ),
   help: toggle("show this help"),
 };
 

@@ -1,8 +1,7 @@
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
 import { expect, it } from "vitest";
 import { BENCHMARKS } from "../src/benchmarks.js";
-import { isRoundingOf, type Lines, ratiosOf, wrongRatios } from "./support/printed-ratios.js";
+import { sectionsOf, tableOf } from "./support/markdown.js";
+import { isRoundingOf, ratiosOf, wrongRatios } from "./support/printed-ratios.js";
 
 const results = sectionsOf("bench/RESULTS.md")
   .slice(1)
@@ -48,20 +47,4 @@ function misquotedRatios(section: string): string[] {
     .flatMap(({ table }) => ratiosOf(table));
   const quoted = section.match(/\d[\d.]*×/g) ?? [];
   return quoted.filter((ratio) => !isRoundingOf(ratio.slice(0, -1), known));
-}
-
-function sectionsOf(file: string): string[] {
-  return readFileSync(join(import.meta.dirname, "../..", file), "utf8").split(/^#{2,} /m);
-}
-
-function tableOf(section: string): Lines {
-  const lines = section.split("\n").filter((line) => line.startsWith("|"));
-  return lines.toSpliced(1, 1).map(cellsOf);
-}
-
-function cellsOf(line: string): string[] {
-  return line
-    .split("|")
-    .slice(1, -1)
-    .map((cell) => cell.trim());
 }

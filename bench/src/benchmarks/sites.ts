@@ -1,4 +1,3 @@
-import { initSite } from "@vclock/nats";
 import type { Benchmark } from "../benchmark.js";
 import {
   disturbances,
@@ -12,9 +11,9 @@ import {
 import type { LoadResult } from "../load/run-load.js";
 import { STANDARD_LOAD, Workload } from "../load/workload.js";
 import { nats, startNats } from "../systems/nats.js";
+import { startSite } from "../systems/site.js";
 import { isInstalled, leftOut, preload, SERVERS } from "../systems/system.js";
 import { Cluster, connectTo } from "../systems/vclock.js";
-import type { Workspace } from "../workspace.js";
 
 /** Requests in flight on each connection. */
 const DEPTHS = [1, 16];
@@ -71,25 +70,6 @@ export const sites: Benchmark = {
     return { head, labels: 2, rows, notes: [version, ...disturbances(measured)] };
   },
 };
-
-/** Creates a site, and starts workers with equal shares of the keys. */
-async function startSite(
-  workspace: Workspace,
-  servers: readonly string[],
-  workers: number,
-): Promise<Cluster> {
-  const site = `w${workers}`;
-  await workspace.until("the start of NATS", async () => {
-    await initSite({ servers, site, replicas: SERVERS });
-    return true;
-  });
-  return Cluster.start(workspace, workers, {
-    optionsOf: (member, at) => ({
-      members: [member],
-      site: { nats: servers, name: site, parts: `${at + 1}/${workers}` },
-    }),
-  });
-}
 
 /**
  * The CPU time of NATS per operation, in microseconds, if its servers are the first of the case.

@@ -21,7 +21,7 @@ export const PERMISSIONS = {
 export const KEYS_PER_USER = 10;
 
 /** How many devices sync for the first time at once. */
-const OPENED_AT_ONCE = 100;
+export const OPENED_AT_ONCE = 100;
 
 export class App {
   readonly cluster: Cluster;

@@ -13,6 +13,7 @@ import {
   encodeClientRequest,
   FrameDecoder,
   REPLY_FRAME_BYTES_MAX,
+  type ServerHello,
   ValueTag,
 } from "@vclock/protocol";
 import {
@@ -38,6 +39,7 @@ const WINDOW_BYTES = { first: 49_152, min: 16_384 };
 
 const inflate = (bytes: Uint8Array): Uint8Array => inflateRawSync(bytes);
 
+type Prefixes = readonly [string, ...string[]];
 type Asked = Partial<ChangesRequest>;
 /**
  * Yields the requests for some streams. When all have ended, it gets the last reply with changes.
@@ -61,8 +63,8 @@ export class Crowd {
     this.url = server + WEBSOCKET_PATH;
   }
 
-  add(token: string, prefix: string): Device {
-    const device = new Device(this, token, prefix);
+  add(token: string, ...prefixes: Prefixes): Device {
+    const device = new Device(this, token, prefixes);
     this.#devices.push(device);
     return device;
   }
@@ -90,11 +92,11 @@ class Device {
   /** Ends the connection, or the pause before the next one. */
   close: () => void = () => {};
 
-  constructor(crowd: Crowd, token: string, prefix: string) {
+  constructor(crowd: Crowd, token: string, [prefix, ...prefixes]: Prefixes) {
     this.#crowd = crowd;
     const client = { cluster: "vclock", agent: "vclock-bench", token };
     this.#opening = Buffer.concat(openingFrames(LISTING_CREDENTIALS_VERSION, client));
-    this.#common = { prefix, device: { writer: randomUUID().slice(-20), prefixes: [] } };
+    this.#common = { prefix, device: { writer: randomUUID().slice(-20), prefixes } };
     this.#connect();
   }
 
@@ -125,8 +127,9 @@ class Device {
     if (this.#edit !== undefined && --this.#edit.missing === 0) this.#edit.end();
   }
 
-  *#sync(run: string): Steps<never> {
-    const asked: Asked[] = [{ since: this.#clock, wantsReceipts: true }];
+  *#sync({ run, patterns }: ServerHello): Steps<never> {
+    const knowsPatterns = patterns && true;
+    const asked: Asked[] = [{ since: this.#clock, wantsReceipts: true, knowsPatterns }];
     // A server that has restarted may have lost data. A device compares digests to find out.
     if (this.#run !== undefined && this.#run !== run)
       asked.push({ since: VersionVector.empty, wantsDigest: true });
@@ -178,7 +181,7 @@ class Device {
         : decodeHelloReply(body);
       if (message.type === "hello") {
         clearTimeout(timer);
-        steps = this.#sync(message.run);
+        steps = this.#sync(message);
         ask(steps.next().value);
       } else if (message.type === "changesReply") {
         if (message.digest === undefined) last = message;
@@ -214,7 +217,7 @@ class Device {
     this.#isOnline = isOnline;
   }
 
-  #frameOf({ since, waitMs = 0, wantsReceipts, wantsDigest }: Asked): Uint8Array {
+  #frameOf({ since, waitMs = 0, ...more }: Asked): Uint8Array {
     this.#stream = { id: ++this.#lastId, taken: 0, window: WINDOW_BYTES.first, bytes: 0 };
     return encodeClientRequest({
       type: "changes",
@@ -228,8 +231,7 @@ class Device {
       unmerged: false,
       waitMs,
       timeoutMs: TIMEOUT_MS + waitMs,
-      wantsReceipts,
-      wantsDigest,
+      ...more,
       wantsCompression: true,
     });
   }

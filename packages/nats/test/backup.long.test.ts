@@ -107,6 +107,15 @@ describe.skipIf(natsVersion === undefined)(`a backup${skipped}`, { timeout: 300_
     expect(worker.all("entry").slice(0, 2)).toEqual(old.worker.all("entry").slice(2));
   });
 
+  it("keeps the patterns, in a format that earlier releases refuse", async () => {
+    const [old, fresh] = [await start(), await start()];
+    await initSite({ ...old, site: "eu", parts: 2, patterns: ["users/*/"] });
+    const dir = await backUp(old);
+    expect(JSON.parse(await readFile(join(dir, "site.json"), "utf8"))).toMatchObject({ format: 2 });
+    await restoreSite(fresh, dir);
+    expect((await open(fresh)).patterns).toEqual(["users/*/"]);
+  });
+
   it("fails if the logs do not continue the snapshots", async () => {
     const old = await startSite();
     await old.streams.purge("VC_eu");
