@@ -54,6 +54,19 @@ describe.skipIf(natsVersion === undefined)(`moveIntoSite${skipped}`, { timeout: 
     expect(await site.snapshots.list()).toEqual(saved);
   });
 
+  it("makes workers wait for the snapshot before it closes the cluster", async () => {
+    const { servers, create } = await prepare();
+    const { move } = await create("eu");
+    await expect(move({ close: () => Promise.reject(new Error("killed")) })).rejects.toThrow(
+      "killed",
+    );
+    const connection = await connect({ servers });
+    onTestFinished(() => connection.close());
+    const { config } = await (await jetstreamManager(connection)).streams.info("VC_eu");
+    expect(JSON.parse(config.description ?? "")).toMatchObject({ origin: "s1~eu:7" });
+    expect(await move()).toMatchObject({ isNew: true });
+  });
+
   it("never reports a move that a worker has prevented as finished", async () => {
     const { move, startWorker } = await (await prepare()).create("eu");
     await expect(move({ close: startWorker })).rejects.toThrow("site eu");

@@ -89,8 +89,9 @@ async function move(site: Site, log: OwnLog, cluster: MovingCluster): Promise<Mo
   await checkNew(site, log);
   // The cluster may have served again since an earlier call saved a snapshot.
   await site.snapshots.clear();
+  // From here on, a worker waits for the snapshot, even if this process dies.
+  await log.setOrigin(newestOf(cluster.clock));
   const { clock, pieces } = await cluster.close(destination);
-  await log.setOrigin(newestOf(clock));
   await checkNew(site, log);
   await site.snapshots.save({ first: 0, last: count - 1, clock }, pieces);
   return { id, isNew: true };
