@@ -210,8 +210,11 @@ describe.skipIf(natsVersion === undefined)(`a worker${skipped}`, { timeout: 180_
     const blue = await spaceIn(OTHER, ann);
     const link = await invite(ann, blue);
     await bob.sync();
+    const wasOnline = new Set<boolean>();
+    bob.local.onEvent(() => wasOnline.add(bob.local.status.online));
     await site.last.kill();
     await waitsFor(bob, red.prefix);
+    expect([...wasOnline]).toEqual([true]);
     await bob.spaces.join(link);
     await bob.until(blue, { role: "writer", state: "current" });
     // A removal from that space needs no other worker either.

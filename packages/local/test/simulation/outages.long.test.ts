@@ -110,7 +110,7 @@ const asksForAll = patch(Reach, "among", () => (prefixes: readonly string[]) => 
 const trustsAnyReceipts = patch(Puller, "leftOut", () => () => []);
 
 it.each([
-  ["the cut claims a paused prefix", "divergence|order|lost edit", 6, RANDOM, staysCopied],
+  ["the cut claims a paused prefix", "divergence|order|lost edit", 9, RANDOM, staysCopied],
   ["pulls ask for unreachable prefixes", "stuck", 3, BESIDE, asksForAll],
   ["a push does not wait for its part's receipts", "applied twice", 6, RESTORED, trustsAnyReceipts],
 ])("finds the canary: %s", { timeout: 1_200_000 }, (_fault, check, first, scene, canary) =>

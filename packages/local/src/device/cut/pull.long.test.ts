@@ -127,7 +127,7 @@ it.each([
   const core = { nowMs: 0, now: { nowMs: 0 }, effects: [] } as unknown as Core;
   const stream = new Stream(core, request, {
     connector: { ask: (_: unknown, each: never) => asked.push(each) } as unknown as Connector,
-    connection: { hasStreams: true } as Connection,
+    connection: { hasStreams: true, parts: { count: 1 } } as Connection,
     sizer: new MessageSizer(1 << 20),
   });
   asked[0]?.done({ type: "reply", reply, tookMs: 0, bytes: 1 });

@@ -115,11 +115,7 @@ export class Access {
     const isBrief = connection.parts.count > 1 && !this.blocksPulls;
     this.#connector.ask<ChangesReply>(
       { ...probe(meta.writer, group), session },
-      {
-        replies: ["changesReply"],
-        isProbe: true,
-        done: (answer) => this.#answered(group, answer),
-      },
+      { replies: ["changesReply"], done: (answer) => this.#answered(group, answer) },
       isBrief ? Math.min(timeoutMs, WORKER_WAIT_MS) : timeoutMs,
     );
   }

@@ -46,9 +46,10 @@ export class Machine {
     this.#take(input);
     this.#connector.advance();
     this.#access.advance();
-    this.#reach.advance();
     this.#waits.advance(this.#pusher.error === SIGNED_OUT && !this.#connector.isSignedIn);
     this.#puller.advance();
+    // The puller may just have taken an error of its watch.
+    this.#reach.advance();
     if (this.#waits.allowsPush && !this.#access.blocksPushes)
       this.#pusher.advance(input.type === "editing");
     // Runs again to schedule the timeouts of the requests that were just sent.

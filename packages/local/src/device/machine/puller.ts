@@ -440,8 +440,8 @@ export class Puller {
 
   #failed(prefixes: readonly string[], failure: Failure): void {
     this.#backoff.fail();
-    if (needsOtherWorker(failure)) this.#reach.suspect(prefixes);
-    if (failure.detail === "no-permission") this.#access.suspect(prefixes);
+    if (needsOtherWorker(failure)) this.#missWorker(prefixes, failure);
+    else if (failure.detail === "no-permission") this.#access.suspect(prefixes);
     else if (failure.code === "VC_BEHIND" || failure.code === "VC_LOST") this.doubt(failure);
     // A user's rate limit slows a device down, but does not take it offline.
     else if (failure.code === "VC_OVERLOADED") this.#error = failure;
@@ -449,6 +449,15 @@ export class Puller {
       this.#error = failure;
       this.#onlineAt = undefined;
     }
+  }
+
+  /** The device stays online while any of its prefixes may be reachable. */
+  #missWorker(prefixes: readonly string[], failure: Failure): void {
+    this.#error = failure;
+    this.#reach.suspect(prefixes);
+    if (prefixes.some((prefix) => !this.#reach.unreachable.includes(prefix))) return;
+    this.#onlineAt = undefined;
+    this.#connector.leave();
   }
 
   #surveyed(

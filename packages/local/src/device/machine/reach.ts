@@ -20,8 +20,6 @@ const PROBE_MS = 1_000;
 const PROBES_MAX = 16;
 /** The longest pause between two attempts to reach a worker. */
 const RETRY_MS_MAX = 4_000;
-/** After this time, the device tries another server, which may reach other workers. */
-const STAY_MS = 60_000;
 
 /** Prefixes that need the same workers. */
 type Group = readonly string[];
@@ -45,7 +43,6 @@ export class Reach {
   #suspects: readonly string[] = [];
   #probing = 0;
   #isRetrying = false;
-  #leaveAtMs = Infinity;
 
   /** @param onChange called when a prefix has become reachable or unreachable */
   constructor(core: Core, connector: Connector, onChange: () => void) {
@@ -87,7 +84,6 @@ export class Reach {
       const active = listActivePrefixes(this.#core.meta);
       this.#unreachable = this.#unreachable.filter((prefix) => active.includes(prefix));
     }
-    if (this.#unreachable.length === 0) this.#leaveAtMs = Infinity;
     const connection = this.#connector.ready;
     if (connection === undefined) return;
     if (this.isChecking) this.#check(connection);
@@ -125,7 +121,6 @@ export class Reach {
     if (!this.#backoff.isOver) return;
     const [group = []] = groupsOf(this.#unreachable, connection);
     this.#unreachable = [...without(this.#unreachable, group), ...group];
-    this.#leaveAtMs = Math.min(this.#leaveAtMs, this.#core.nowMs + STAY_MS);
     this.#isRetrying = true;
     this.#probe(group, (answer) => {
       this.#isRetrying = false;
@@ -133,9 +128,6 @@ export class Reach {
       if (answer.type === "reply" || answer.failure.detail === "no-permission")
         return this.suspect(this.#unreachable);
       this.#backoff.fail(1, 0, RETRY_MS_MAX);
-      if (this.#core.nowMs < this.#leaveAtMs) return;
-      this.#leaveAtMs = Infinity;
-      this.#connector.leave();
     });
   }
 
@@ -143,7 +135,7 @@ export class Reach {
     const { meta, config } = this.#core;
     this.#connector.ask<ChangesReply>(
       probe(meta.writer, group.slice(0, 1)),
-      { replies: ["changesReply"], isProbe: true, done },
+      { replies: ["changesReply"], done },
       Math.min(PROBE_MS, config.timeoutMs),
     );
   }

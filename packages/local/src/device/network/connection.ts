@@ -37,8 +37,6 @@ export interface Asked<R extends Reply = Reply> {
   readonly sizer?: MessageSizer | undefined;
   /** Set if replies come until the server ends the stream. It owes none while it lacks credit. */
   readonly stream?: { owedAtMs(): number } | undefined;
-  /** Whether it may fail for a missing worker, without the device leaving this server. */
-  readonly isProbe?: boolean | undefined;
   done(answer: Answer<R>): void;
 }
 

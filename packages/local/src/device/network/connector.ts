@@ -23,6 +23,11 @@ const SLACK_MS = 1_000;
 const PATIENCE_MAX = 8;
 /** A ban is seldom lifted soon. */
 const BANNED_MS = 60_000;
+/**
+ * How long a device stays at a server that misses a worker. The next server is usually of the same
+ * site, and misses it too. @see SPEC.md D-21
+ */
+const STAY_MS = 60_000;
 
 /**
  * Errors after which the device tries another server. Behind a load balancer, that takes a new
@@ -89,6 +94,8 @@ export class Connector {
   #asking: "token" | "user" | "again" | undefined;
   #renewAtMs = Infinity;
   #patience = 1;
+  /** From when to when requests have failed for a missing worker. */
+  #misses: { readonly sinceMs: number; readonly untilMs: number } | undefined;
 
   constructor(core: Core, { guard, onFault }: ConnectorOptions) {
     this.#core = core;
@@ -245,14 +252,24 @@ export class Connector {
         if (answer.type === "reply" && answer.tookMs < this.#core.config.timeoutMs / 2)
           this.#patience = 1;
         asked.done(answer);
-        if (answer.type !== "error" || (asked.isProbe && needsOtherWorker(answer.failure))) return;
-        if (UNFIT.has(answer.failure.code) && answer.failure.detail !== "quota") this.leave();
+        if (answer.type !== "error") return;
+        if (needsOtherWorker(answer.failure)) this.#missWorker();
+        else if (UNFIT.has(answer.failure.code) && answer.failure.detail !== "quota") this.leave();
       },
     });
   }
 
+  #missWorker(): void {
+    const { nowMs } = this.#core;
+    const earlier = this.#misses;
+    const sinceMs = earlier && nowMs - earlier.untilMs < STAY_MS ? earlier.sinceMs : nowMs;
+    this.#misses = { sinceMs, untilMs: nowMs };
+    if (nowMs - sinceMs >= STAY_MS) this.leave();
+  }
+
   /** Goes on to the next server. */
   leave(): void {
+    this.#misses = undefined;
     this.#server = (this.#server + 1) % this.#core.config.servers;
     this.#close(false);
   }
