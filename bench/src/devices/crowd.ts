@@ -89,6 +89,8 @@ class Device {
   #stream = { id: 0, taken: 0, window: 0, bytes: 0 };
   /** The edit in flight, and how many of its two replies are missing. */
   #edit: { missing: number; readonly end: (error?: Error) => void } | undefined;
+  /** A device has one push in flight. */
+  #edits: Promise<void> = Promise.resolve();
   /** Ends the connection, or the pause before the next one. */
   close: () => void = () => {};
 
@@ -102,6 +104,11 @@ class Device {
 
   /** Pushes a change. Resolves when it is acknowledged, and a pull has brought it back. */
   edit(key: string, value: Uint8Array): Promise<void> {
+    this.#edits = this.#edits.then(() => this.#push(key, value));
+    return this.#edits;
+  }
+
+  #push(key: string, value: Uint8Array): Promise<void> {
     const id = ++this.#lastId;
     const context = CausalContext.of(this.#clock);
     const writer = { number: id, isRepeat: false, handled: context, agesMs: [0] };
