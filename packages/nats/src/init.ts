@@ -206,7 +206,7 @@ class Plan {
     let { patterns } = this.#options;
     if (found !== undefined && patterns !== undefined && !hasSamePatterns(found, { patterns })) {
       throw new SiteMismatchError(`site ${name} has ${describePatterns(found)}`, {
-        hint: "the patterns of a site cannot be changed; leave them out",
+        hint: "the patterns of a site cannot be changed; leave them out, or create a site with another name",
       });
     }
     if (found !== undefined) patterns = found.patterns ?? [];

@@ -121,6 +121,10 @@ const REFUSALS: Readonly<Record<string, readonly [what: string, hint: string]>> 
     "has another version",
     "Install the same version of vclock on all machines.",
   ],
+  VC_STOPPED: [
+    "takes no requests",
+    "If it is stopping, start it again. If its cluster has moved, give the addresses of the workers with --hosts and --ports, VC_SERVERS or vclock.json.",
+  ],
   VC_REFUSED: ["rejected vc", NOT_OURS],
   VC_WRONG_SERVER: ["rejected vc", NOT_OURS],
 };

@@ -201,6 +201,9 @@ function clockTable(servers: readonly UpServer[], view: View): string {
   return columns(rows);
 }
 
+/** Errors of a server that runs. */
+const ANSWERS = new Set(["VC_WRONG_CLUSTER", "VC_STOPPED"]);
+
 function notes(
   state: ClusterState,
   up: readonly UpServer[],
@@ -211,7 +214,7 @@ function notes(
   const notes: string[] = [];
   const down = state.servers.filter((server) => !server.up);
   for (const server of down) {
-    const isRunning = server.code === "VC_WRONG_CLUSTER" || troubles.has(server.name);
+    const isRunning = ANSWERS.has(server.code) || troubles.has(server.name);
     const what = isRunning ? server.name : `${server.name} is down`;
     notes.push(err.red(`${what}: ${server.reason}`));
   }
@@ -241,7 +244,7 @@ function notes(
   if (down.some(({ code }) => code === "VC_WRONG_CLUSTER")) notes.push(OTHER_CLUSTER);
   else if (troubles.size > 0) {
     notes.push(...new Set([...troubles.values()].map((hint) => hintText(hint, call))));
-  } else if (up.length === 0) {
+  } else if (up.length === 0 && !down.some(({ code }) => ANSWERS.has(code))) {
     const start = security === undefined ? START_SERVERS : howToStart(security);
     notes.push(hintText(start, call, { style: err.bold }), SERVERS_ELSEWHERE);
   } else if (down.length > 0) {

@@ -24,15 +24,19 @@ const ANSWER_MS = 10_000;
  */
 export async function findSurvivors(start: Survivor, lost: readonly string[]): Promise<Survivor[]> {
   const found = new Map([[start.name, start]]);
+  // A hint must not repeat a misspelt name.
+  const copies = await Promise.all(lost.map((name) => streamAt(start, streamOf(name, start.name))));
+  const ifLost = (name: string): string =>
+    `If ${name} is gone for good, retire ${[...lost.filter((_, at) => copies[at]), name].join(",")}`;
   for (const survivor of found.values()) {
     const neighbours = await neighboursOf(survivor).catch((cause: unknown) => {
       if (survivor === start || !(cause instanceof NatsUnavailableError)) throw cause;
       const message = `site ${survivor.name} does not answer, and may have updates that the others lack`;
-      const hint = `connect its NATS to that of site ${start.name}. ${ifLost(survivor.name, lost)}`;
+      const hint = `connect its NATS to that of site ${start.name}. ${ifLost(survivor.name)}`;
       throw new NatsUnavailableError(message, { cause, hint });
     });
     if (neighbours === undefined) {
-      const hint = survivor === start ? "check its name" : ifLost(survivor.name, lost);
+      const hint = survivor === start ? "check its name" : ifLost(survivor.name);
       throw new SiteMissingError(`site ${survivor.name} has no log`, { hint });
     }
     for (const [name, api] of neighbours) {
@@ -41,10 +45,6 @@ export async function findSurvivors(start: Survivor, lost: readonly string[]): P
     }
   }
   return [...found.values()];
-}
-
-function ifLost(name: string, lost: readonly string[]): string {
-  return `If ${name} is gone for good, too, retire ${[...lost, name].join(",")}`;
 }
 
 /**

@@ -133,14 +133,17 @@ export default class SiteMove extends VcCommand {
   private report({ id, isNew }: MoveReport, members: readonly Member[], flags: MoveFlags): void {
     const { site } = flags;
     const servers = members.map(({ server }) => server);
-    const serve = commandLine(this.ui.view.call, "serve", [], ["--nats", "URL", "--site", site]);
+    const { call } = this.ui.view;
+    // The ports are those of the old servers.
+    const ofSite = call.flags.filter(({ name }) => /^(?:nats|site$|cluster$)/.test(name));
+    const serve = commandLine({ ...call, flags: ofSite }, "serve", [], ["--access-file", "FILE"]);
     this.#progress?.stop();
     this.print({
       document: { site, id, servers, bytes: this.#bytes, isNew },
       text: `${isNew ? "moved" : "already moved:"} ${list(servers)} into site ${site}`,
       notes: isNew
         ? [
-            `Now stop these servers, and start the workers with the same access file and merge rules:  ${serve}`,
+            `Now stop these servers, and start the workers with the same merge rules and access file, if they have one:  ${serve}`,
           ]
         : [],
     });
