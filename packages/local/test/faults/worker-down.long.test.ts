@@ -214,9 +214,9 @@ describe.skipIf(natsVersion === undefined)(`a worker${skipped}`, { timeout: 180_
     bob.local.onEvent(() => wasOnline.add(bob.local.status.online));
     await site.last.kill();
     await waitsFor(bob, red.prefix);
-    expect([...wasOnline]).toEqual([true]);
     await bob.spaces.join(link);
     await bob.until(blue, { role: "writer", state: "current" });
+    expect([...wasOnline]).toEqual([true]);
     // A removal from that space needs no other worker either.
     await eventually(() => expect(ann.now(blue).members.size).toBe(2));
     await ann.local.update(`${blue.prefix}members/${bob.local.status.user}`, "none");

@@ -105,6 +105,7 @@ export class Tab {
           device.link.connect((first + server) % servers.names.length, ...rest),
       },
     );
+    world.checkProtocol(this.engine);
     const { database } = this.engine;
     const run = database.run.bind(database);
     database.run = (step, kind) =>

@@ -1,9 +1,10 @@
 /** What all parts of a run share, and its time. Nothing happens but the events in its queue. */
 import { setImmediate as afterPromises } from "node:timers/promises";
-import type { Random } from "@vclock/simulation";
+import { type Random, Violation } from "@vclock/simulation";
 import type { ClientReply, ClientRequest, ServerHello } from "@vclock/protocol";
 import type { Asked } from "../../src/device/outbox/calls.js";
 import type { StateChanges } from "../../src/device/state.js";
+import type { Engine } from "../../src/sync/engine.js";
 import { History } from "./history.js";
 import type { Servers } from "./servers.js";
 
@@ -51,6 +52,15 @@ export class World {
 
   get nowMs(): number {
     return this.servers.nowMs;
+  }
+
+  /** A device recovers from a reply that it cannot use, so no other check would notice one. */
+  checkProtocol({ monitor }: Engine): void {
+    if (this.canary.request ?? this.canary.reply) return;
+    monitor.listen((event) => {
+      if (event.type === "status" && event.status.error?.code === "VC_PROTOCOL_VIOLATION")
+        this.crash ??= new Violation("protocol", event.status.error.message);
+    });
   }
 
   /** @returns cancels it */

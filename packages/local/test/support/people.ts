@@ -1,5 +1,5 @@
 /** End users with devices and spaces. Everything ends with the test. */
-import { expect } from "vitest";
+import { expect, onTestFinished } from "vitest";
 import type { LocalOptions } from "../../src/index.js";
 import { type MemberRole, openSpaces, type Space, type SpacesOptions } from "../../src/spaces.js";
 import type { startIssuer } from "./issuer.js";
@@ -15,6 +15,10 @@ export async function personOf(
 ) {
   const options = { token: issuer.token(sub), prefixes: [`users/${sub}/`], ...more };
   const device = await openLinked(port, options);
+  // A device recovers by connecting again, so no other assertion would notice.
+  const errors = new Set<string | undefined>();
+  device.local.onEvent((event) => event.type === "status" && errors.add(event.status.error?.code));
+  onTestFinished(() => expect([...errors]).not.toContain("VC_PROTOCOL_VIOLATION"));
   const spaces = await openSpaces(device.local, { list: `users/${sub}/spaces/`, sync });
   const find = ({ prefix }: Pick<Space, "prefix">) =>
     spaces.all.find((each) => each.prefix === prefix);

@@ -19,6 +19,9 @@ export interface SpaceKey {
   readonly path: string | undefined;
 }
 
+/** An update of this path with the secret of an invitation makes its user a member. */
+export const JOIN = "join";
+
 /** An issuer's name, and a subject, which has any printable characters but the slash. */
 export const USER: string = String.raw`[\w.@-]{1,64}:[!-.0-~]{1,190}`;
 const SPACE = new RegExp(String.raw`^(([^{]*)\{(${USER})/[\w-]{1,64}\})(?:\+(files|presence))?/`);

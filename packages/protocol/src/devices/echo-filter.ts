@@ -5,6 +5,7 @@
  * @see SPEC.md R-21
  */
 import type { Dot, NodeId } from "@vclock/clock";
+import { JOIN, spaceKeyOf } from "../base/space-key.js";
 import type {
   ChangedKey,
   ChangesReply,
@@ -37,6 +38,8 @@ interface Flight {
   readonly id: number;
   readonly writer: Writer;
   readonly values: ReadonlyMap<string, { index: number; value: Value | undefined }>;
+  /** Bob pushes the secret of a link, and the server stores his role, under another key. */
+  readonly isRewritten: boolean;
 }
 
 export class EchoFilter {
@@ -51,7 +54,8 @@ export class EchoFilter {
       ({ key, value }, index) => [key, { index, value }] as const,
     );
     const { id, writer } = request;
-    this.#flight = writer && { id, writer, values: new Map(values) };
+    const isRewritten = spaceKeyOf(request.key)?.path === JOIN;
+    this.#flight = writer && { id, writer, values: new Map(values), isRewritten };
   }
 
   /** The reply to send. Call it for each reply of the connection, in their order. */
@@ -61,17 +65,18 @@ export class EchoFilter {
     if (reply.id !== flight?.id) return reply;
     this.#flight = undefined;
     if (reply.type !== "writeReply" || reply.receipt === undefined) return reply;
-    this.#remember(flight.writer, reply.receipt);
+    this.#remember(flight, reply.receipt);
     return { ...reply, others: [], receipt: shortReceipt(reply.receipt) };
   }
 
-  #remember({ handled }: Writer, { number, dots }: Receipt): void {
+  #remember({ writer, isRewritten }: Flight, { number, dots }: Receipt): void {
+    const { handled } = writer;
     const turn = ++this.#turns;
     const spans = this.#spans.filter(
       (span) => span.turn > turn - PUSHES_KEPT && handled?.cut.covers(span) !== true,
     );
     for (const [index, dot] of dots.entries()) {
-      if (dot === undefined) continue;
+      if (dot === undefined || isRewritten) continue;
       const last = spans.at(-1);
       const isNext = last?.turn === turn && last.index + last.count === index;
       if (isNext && last.counter + last.count === dot.counter) last.count++;

@@ -5,7 +5,7 @@
  */
 import { spaceKeyOf, USER } from "../base/space-key.js";
 
-export { type SpaceKey, spaceKeyOf } from "../base/space-key.js";
+export { JOIN, type SpaceKey, spaceKeyOf } from "../base/space-key.js";
 
 const MEMBER_NAME = new RegExp(`^${USER}$`);
 const PROFILE = new RegExp(`^members/(${USER})/profile$`);
@@ -15,8 +15,6 @@ const CEILING = new RegExp(`^members/${USER}${CEILING_SUFFIX}$`);
 
 export const MEMBERS = "members/";
 export const INVITATIONS = "invitations/";
-/** An update of this path with the secret of an invitation makes its user a member. */
-export const JOIN = "join";
 /** With this key, the creator is an ordinary member, and the admins have the owner's rights. */
 export const STEPPED_DOWN = "members/.stepped-down";
 /** With this key, no member has a role. It holds the name of the user who may empty the space. */

@@ -216,6 +216,7 @@ export class User extends Actor {
       random: () => random.fraction(),
     };
     const engine = new Engine(options, this.#platform());
+    this.#world.checkProtocol(engine);
     await engine.open();
     const local = new LocalCopy(engine, values);
     local.onEvent((event) => this.#heard(event));
