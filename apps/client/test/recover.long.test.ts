@@ -11,6 +11,7 @@ import type { RequestScope } from "../src/base/command.js";
 import { Plan } from "../src/recover/plan.js";
 import { carryOut, prepare } from "../src/recover/recovery.js";
 import { resolveSettings } from "../src/settings/settings.js";
+import { runCommand, runJson } from "./support/in-process.js";
 import { finished, startVc, untilPrinted } from "./support/processes.js";
 import { CARDS, Recovery, SPACE } from "./support/recovery.js";
 import { linkKey, spaceOf } from "./support/team.js";
@@ -239,10 +240,13 @@ it("finishes after a kill, Ctrl-C and a restart of the server", async () => {
   const { code, stderr } = await stopped.result;
   expect([code, stderr]).toEqual([130, expect.stringContaining("run the same command again")]);
 
+  const { writes } = (await runJson(site.command([site.backup, SPACE, "--dry-run"]), site.env))
+    .document;
   const restarted = await started();
   await site.stop();
   await site.serve();
-  expect(await restarted.result).toMatchObject({ code: 0 });
+  const all = expect.stringContaining(`recovered ${writes.toLocaleString("en-US")} keys`);
+  expect(await restarted.result).toMatchObject({ code: 0, stdout: all });
   expect(await site.keys()).toEqual(before);
   expect(await site.run(site.backup, SPACE)).toMatchObject({ writes: 0 });
 
@@ -284,6 +288,29 @@ it("recovers members and a deleted space only when asked, and names who gets acc
   const bob = await site.device("bob");
   await bob.synced();
   expect(await collection(bob, CARDS, { schema }).get("0")).toMatchObject({ title: "Bob's 0" });
+});
+
+it("counts what it wrote before a refusal, and does not advise a reader to repeat it", async () => {
+  const site = await withCards(1);
+  await site.team.set("ann", { [member("dan")]: "reader" });
+  await site.backUp();
+  await site.team.set("ann", { [`${card(0)}/column`]: "done" });
+  // No user may write the ceiling of a member who has joined, so the writes go separately.
+  await site.team.join("eve", SPACE, "old");
+  const recoverAs = async (name: string): Promise<string> => {
+    const words = site.command([site.backup, SPACE, "--yes", "--members", "--no-authors"]);
+    const run = await runCommand(words, { ...site.env, VC_TOKEN: site.team.token(name) });
+    expect(run.code, run.stderr).not.toBe(0);
+    return run.stderr;
+  };
+  const ofReader = await recoverAs("dan");
+  expect(ofReader).toContain("Recovered so far: 0 of 3 keys.\n");
+  expect.soft(ofReader).not.toMatch(/same command|To undo/);
+
+  const ofWriter = await recoverAs("bob");
+  expect(await site.team.read("ann", `${card(0)}/column`)).toEqual(["todo"]);
+  expect(ofWriter).toContain("Recovered so far: 1 of 3 keys.\n");
+  expect(ofWriter).toMatch(/First remove the cause\. To finish.*\n.*To undo it/);
 });
 
 it("brings back the data of an erased user only when asked", async () => {

@@ -153,27 +153,25 @@ export default class Import extends VcCommand {
     { size }: Source,
     noun = "key",
   ): RequestFailedError {
-    const { written } = importer.counts;
+    const { counts, writes } = importer;
+    const { applied } = writes;
     const failure = toCliError(error, {
-      isWrite: written === 0,
+      isWrite: applied === "no",
       ifUnknown: "",
       security: this.asked?.security,
     });
     const { code, message, exitCode } = failure;
-    const done =
-      written > 0
-        ? `Until then, ${count(written, noun)} ${written === 1 ? "was" : "were"} imported.`
-        : "Nothing was imported.";
-    // If a server did not answer, the message says what is known of the write.
-    const isKnown = written > 0 || exitCode !== ExitCode.unavailable;
-    const again = size === undefined ? AGAIN_FROM_PIPE : AGAIN;
-    const hints = linesOf([failure.hint, written === 0 && isKnown ? "" : again]);
+    const done = writes.untilThen(counts.written, noun, "imported");
+    // If a server did not answer, the message says that nothing was changed.
+    const isSaid = applied === "no" && exitCode === ExitCode.unavailable;
+    const again = writes.howToFinish(exitCode, size === undefined ? AGAIN_FROM_PIPE : AGAIN);
+    const hints = linesOf([failure.hint, applied === "no" && !isSaid ? "" : again]);
     return new RequestFailedError(
       code,
       exitCode,
-      isKnown ? `${sentence(message)} ${done}` : message,
+      isSaid ? message : `${sentence(message)} ${done}`,
       hints.length === 0 ? undefined : hints,
-      { cause: error, applied: importer.applied },
+      { cause: error, applied },
     );
   }
 }

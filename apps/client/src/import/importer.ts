@@ -8,7 +8,6 @@ import { spaceKeyOf } from "@vclock/protocol/internal";
 import type { Access, Client, Version } from "@vclock/sdk";
 import { forEachParallel } from "@vclock/toolkit/parallel";
 
-import type { Applied } from "../cli/errors.js";
 import { Authorship } from "../keys/authorship.js";
 import { finishAll, KeyQueue, repeated, Writes } from "../keys/bulk-writes.js";
 import type { KeyVersions } from "../keys/put-steps.js";
@@ -84,6 +83,7 @@ export class Importer {
   /** The first rejected records, for the report. */
   readonly rejected: Rejected[] = [];
   readonly notes: Notes = new Notes();
+  readonly writes: Writes = new Writes();
   readonly #client: Client;
   readonly #existing: Existing;
   readonly #options: ImporterOptions;
@@ -102,7 +102,6 @@ export class Importer {
   /** Where each key was first in the file. */
   readonly #lines = new Map<string, number>();
   #duplicates: Duplicates | undefined;
-  readonly #writes = new Writes();
   #hasFailed = false;
 
   constructor(client: Client, existing: Existing, options: ImporterOptions = {}) {
@@ -110,10 +109,6 @@ export class Importer {
     this.#existing = existing;
     this.#options = options;
     this.#authorship = new Authorship(client, options.authors);
-  }
-
-  get applied(): Applied {
-    return this.#writes.applied;
   }
 
   /** How many of the written keys are in conflict, with values of the file or of others. */
@@ -205,7 +200,7 @@ export class Importer {
     for (const { key } of changes) (open.get(key) as Task).isBegun = true;
     await putVersions(this.#client, changes, {
       keepsAuthors,
-      writes: this.#writes,
+      writes: this.writes,
       onWritten: (key, version, dot) => {
         this.#authorship.wrote(version);
         this.#duplicates?.add(key, dot);

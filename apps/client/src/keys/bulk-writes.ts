@@ -1,10 +1,11 @@
 /**
- * What the commands share that write many keys: `vc import`, `vc delete --prefix` and
+ * What the commands share that write many keys: `vc import`, `vc recover`, `vc delete --prefix` and
  * `vc site migrate`.
  */
 import { setTimeout as sleep } from "node:timers/promises";
 
 import { forEachParallel } from "@vclock/toolkit/parallel";
+import { count } from "@vclock/toolkit/text";
 
 import { ExitCode, type Applied } from "../cli/errors.js";
 import { isSdkError, toCliError } from "../base/failure.js";
@@ -62,19 +63,52 @@ export class KeyQueue {
 export class Writes {
   /** The number of writes that were or may have been applied. */
   #perhaps = 0;
+  /** The writes that are in flight or have an unknown outcome, and the half-written keys. */
+  #unfinished = 0;
 
   get applied(): Applied {
     return this.#perhaps === 0 ? "no" : "unknown";
   }
 
+  /** Follows the count of finished keys in an error. Empty if no other key can have changed. */
+  get caveat(): string {
+    return this.#unfinished === 0 ? "" : " Unfinished writes may have changed more.";
+  }
+
   async run<T>(write: Promise<T>): Promise<T> {
     this.#perhaps += 1;
+    this.#unfinished += 1;
     try {
-      return await write;
+      const result = await write;
+      this.#unfinished -= 1;
+      return result;
     } catch (error) {
-      if (isSdkError(error) && error.applied === "no") this.#perhaps -= 1;
+      if (isSdkError(error) && error.applied === "no") {
+        this.#perhaps -= 1;
+        this.#unfinished -= 1;
+      }
       throw error;
     }
+  }
+
+  /** Notes that a key has got only some of its writes. */
+  leftHalfDone(): void {
+    this.#unfinished += 1;
+  }
+
+  /** What a failed command has done, such as "Until then, 2 keys were copied." */
+  untilThen(done: number, noun: string, verb: string): string {
+    if (done === 0 && this.caveat === "") return `Nothing was ${verb}.`;
+    return `Until then, ${count(done, noun)} ${done === 1 ? "was" : "were"} ${verb}.${this.caveat}`;
+  }
+
+  /**
+   * The advice to repeat a failed command. One that was refused would be refused again, so that is
+   * worth saying only if it has left its work half done.
+   */
+  howToFinish(exitCode: ExitCode, again: string): string | undefined {
+    if (exitCode !== ExitCode.notAllowed && exitCode !== ExitCode.usage) return again;
+    return this.applied === "no" ? undefined : `First remove the cause. ${again}`;
   }
 }
 

@@ -22,15 +22,19 @@ function deleteAll(failing: Readonly<Record<string, "no" | "unknown">>): Promise
 }
 
 it.each([
-  [{ a: "no", b: "no", c: "no" }, "no", 0],
-  [{ b: "no" }, "unknown", 2],
-  [{ a: "no", b: "unknown", c: "no" }, "unknown", 0],
+  [{ a: "no", b: "no", c: "no" }, "no", "0 of 3 keys were deleted."],
+  [{ b: "no" }, "unknown", "2 of 3 keys were deleted."],
+  [
+    { a: "no", b: "unknown", c: "no" },
+    "unknown",
+    "0 of 3 keys were deleted. Unfinished writes may have changed more.",
+  ],
 ] as const)("a failure says what was deleted until then: %j", async (failing, applied, deleted) => {
   await expect(deleteAll(failing)).rejects.toMatchObject({
     code: "VC_UNAVAILABLE",
     exitCode: 5,
     applied,
-    message: `Too few servers. ${deleted} of 3 keys were deleted.`,
+    message: `Too few servers. ${deleted}`,
     hint: hintMatching("To delete the others, run the same command again."),
   });
 });

@@ -50,7 +50,7 @@ export async function deleteKeys(
   const writes = new Writes();
   let deleted = 0;
   let kept = 0;
-  const done = (): string => `${deleted} of ${keys.length} keys were deleted.`;
+  const done = (): string => `${deleted} of ${keys.length} keys were deleted.${writes.caveat}`;
   const deleteKey = async (key: string): Promise<void> => {
     const { siblings } = await writes.run(client.delete(key, { context }));
     if (siblings === 0) deleted += 1;
@@ -62,7 +62,7 @@ export async function deleteKeys(
       await untilStopped(signal, forEachParallel(some, AT_ONCE, signal, deleteKey));
   } catch (error) {
     const failure = toCliError(error, { ifUnknown: "", security: settings.security });
-    const hint = [failure.hint, AGAIN];
+    const hint = [failure.hint, writes.howToFinish(failure.exitCode, AGAIN)];
     const message = `${sentence(failure.message)} ${done()}`;
     const details = { cause: error, applied: writes.applied };
     throw new RequestFailedError(failure.code, failure.exitCode, message, hint, details);

@@ -5,6 +5,7 @@ import { expect, it } from "vitest";
 
 import { sdkError } from "../../test/support/fixtures.js";
 import { groupsOf } from "../import/groups.js";
+import { Writes } from "./bulk-writes.js";
 import { putVersions } from "./put-versions.js";
 
 const HEAD = "polls/{1}";
@@ -33,6 +34,23 @@ it.each([
   }));
   await putVersions({ updateMany } as unknown as Access, keys as never, { keepsAuthors: false });
   expect(writtenBeforeHead).toBe(fields);
+});
+
+it("does not say that nothing was written if a key has got only its first sibling", async () => {
+  let requests = 0;
+  const updateMany = async (): Promise<unknown[]> => {
+    if (++requests > 1) throw sdkError("VC_STORE_FULL", "Over the quota");
+    return [{ siblings: 1, dot: { node: "s1~a", counter: 1 } }];
+  };
+  const versions = [{ stored: "tea" }, { stored: "milk" }];
+  const keys = [{ key: "drink", versions, context: CausalContext.empty }];
+  const writes = new Writes();
+  const options = { keepsAuthors: false, writes };
+  const put = putVersions({ updateMany } as unknown as Access, keys as never, options);
+  await expect(put).rejects.toThrow("quota");
+  expect(writes.untilThen(0, "key", "imported")).toBe(
+    "Until then, 0 keys were imported. Unfinished writes may have changed more.",
+  );
 });
 
 it("an import keeps the line of the head for the last group of its record", async () => {

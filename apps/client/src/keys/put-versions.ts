@@ -72,9 +72,14 @@ export async function putVersions<V extends GivenVersion>(
   options: PutOptions<V>,
 ): Promise<PutOutcome[]> {
   const put = new Put(client, keys, options);
-  for (const [at, steps] of roundsOf(keys, options.keepsAuthors).entries()) {
-    if (at > 0 && !options.keepsAuthors) await sleep(ROUND_MS);
-    await put.round(steps);
+  try {
+    for (const [at, steps] of roundsOf(keys, options.keepsAuthors).entries()) {
+      if (at > 0 && !options.keepsAuthors) await sleep(ROUND_MS);
+      await put.round(steps);
+    }
+  } catch (error) {
+    if (put.isHalfDone) options.writes?.leftHalfDone();
+    throw error;
   }
   return put.outcomes;
 }
@@ -123,6 +128,11 @@ class Put<V extends GivenVersion> {
 
   get outcomes(): PutOutcome[] {
     return [...this.#keys.values()];
+  }
+
+  /** Whether a key has some of its new versions, but not all. */
+  get isHalfDone(): boolean {
+    return [...this.#keys.values()].some(({ dots, isDone }) => dots.length > 0 && !isDone);
   }
 
   async round(steps: readonly Step<V>[]): Promise<void> {

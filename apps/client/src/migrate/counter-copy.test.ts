@@ -2,6 +2,7 @@ import { CausalContext, parseDot } from "@vclock/clock";
 import type { Access } from "@vclock/sdk";
 import { beforeEach, expect, it, vi } from "vitest";
 
+import { Writes } from "../keys/bulk-writes.js";
 import { CounterCopy, type CounterState } from "./counter-copy.js";
 
 const [OLD, COPY, OWN] = ["s1:1", "eu:1000", "eu:2000"].map(parseDot) as [any, any, any];
@@ -22,7 +23,7 @@ const one = (value: unknown, dot = OWN) => [
 type Versions = ReturnType<typeof one>;
 const putAs = (key: string, source: Versions, versions: Versions, isTold = false) => {
   const target = { versions, context: CausalContext.empty };
-  return new CounterCopy(site, record, ["late/"]).put(key, source, target, isTold);
+  return new CounterCopy(site, record, ["late/"], new Writes()).put(key, source, target, isTold);
 };
 const put = (source: Versions, versions: Versions) => putAs("n/a", source, versions);
 beforeEach(() => {

@@ -12,6 +12,7 @@ import { isWithin } from "@vclock/protocol/internal";
 import type { Access } from "@vclock/sdk";
 
 import type { Copied, DottedVersion } from "./difference.js";
+import type { Writes } from "../keys/bulk-writes.js";
 import { timeLeft } from "../values/file-version.js";
 
 /** How much of the cluster's counter has been copied to the site. */
@@ -44,9 +45,11 @@ export class CounterCopy {
   readonly #site: Access;
   readonly #record: CounterRecord;
   readonly #prefixes: readonly string[];
+  readonly #writes: Writes;
 
   /** @param prefixes which keys are counters, besides those in the record */
-  constructor(site: Access, record: CounterRecord, prefixes: readonly string[]) {
+  constructor(site: Access, record: CounterRecord, prefixes: readonly string[], writes: Writes) {
+    this.#writes = writes;
     this.#site = site;
     this.#record = record;
     this.#prefixes = [...record.prefixes, ...prefixes];
@@ -79,7 +82,8 @@ export class CounterCopy {
     if (sum === undefined) return undefined;
     const state = { sum: total, expiresMs: source[0]?.expiresMs };
     if (sum === "unknown") {
-      await this.#site.update(key, total, { context: "none", ttlMs: timeLeft(state.expiresMs) });
+      const ttlMs = timeLeft(state.expiresMs);
+      await this.#writes.run(this.#site.update(key, total, { context: "none", ttlMs }));
       this.#record.setCounter(key, state);
       return "conflict";
     }
@@ -89,7 +93,7 @@ export class CounterCopy {
     }
     const isGone = versions.length === 0;
     if (source.length === 0 && (isGone || present === sum)) {
-      if (!isGone) await this.#site.delete(key, { context });
+      if (!isGone) await this.#writes.run(this.#site.delete(key, { context }));
       this.#record.setCounter(key, { sum: 0 });
       return isGone ? "absent" : "deleted";
     }
@@ -103,7 +107,7 @@ export class CounterCopy {
     if (pending === undefined) return;
     this.#record.setCounter(key, state);
     const { amount, id } = pending;
-    await this.#site.counter(key).add(amount, { id, ttlMs: timeLeft(expiresMs) });
+    await this.#writes.run(this.#site.counter(key).add(amount, { id, ttlMs: timeLeft(expiresMs) }));
     this.#record.setCounter(key, { sum, expiresMs });
   }
 

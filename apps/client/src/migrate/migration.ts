@@ -18,7 +18,7 @@ import { type PutOutcome, putVersions } from "../keys/put-versions.js";
 import { toGivenVersion } from "../values/given-version.js";
 import { keysOfBoth } from "./keys-of-both.js";
 import type { MigrationRecord } from "./migration-record.js";
-import { KeyQueue, rejectionOf, repeated } from "../keys/bulk-writes.js";
+import { KeyQueue, rejectionOf, repeated, Writes } from "../keys/bulk-writes.js";
 
 const AT_ONCE = 128;
 /**
@@ -83,6 +83,7 @@ export class Migration {
   };
   /** Why keys could not be copied. */
   readonly rejected = new Map<string, string>();
+  readonly writes: Writes = new Writes();
   readonly #rejectedDots: Dot[] = [];
   readonly #options: MigrationOptions;
   readonly #queue = new KeyQueue();
@@ -96,7 +97,7 @@ export class Migration {
 
   constructor(options: MigrationOptions) {
     this.#options = options;
-    this.#counters = new CounterCopy(options.site, options.record, options.counters);
+    this.#counters = new CounterCopy(options.site, options.record, options.counters, this.writes);
     this.#authorship = new Authorship(options.site, options.authors);
   }
 
@@ -234,7 +235,7 @@ export class Migration {
     }
     const dots = source.map(({ dot }) => dot);
     if (outdated.length > 0) {
-      const { dot } = await site.delete(key, { context });
+      const { dot } = await this.writes.run(site.delete(key, { context }));
       record.add(dots, dot === undefined ? [] : [dot]);
       return source.length === 0 ? "deleted" : "copied";
     }
@@ -248,6 +249,7 @@ export class Migration {
     const { site, record } = this.#options;
     const outcomes = await putVersions(site, [given], {
       keepsAuthors,
+      writes: this.writes,
       onWritten: (_, version, dot) => {
         record.add([version.dot], [dot]);
         this.#authorship.wrote(version);

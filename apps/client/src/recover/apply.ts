@@ -48,15 +48,36 @@ export async function apply(
 ): Promise<void> {
   for await (const steps of plan.batches()) {
     if (options.signal.aborted) return;
-    await repeated(() => applyBatch(client, steps, progress, options));
+    const results: Results = new Map();
+    try {
+      await repeated(() => applyBatch(client, steps, results, options));
+    } finally {
+      // A batch that fails may have written some of its keys.
+      addTo(progress, results);
+    }
     options.report();
+  }
+}
+
+/**
+ * What has become of each key of a batch. A failed attempt is repeated, and no key may count twice.
+ * `sent`: its write is not confirmed.
+ */
+type Results = Map<string, "sent" | "written" | "conflict" | "edited" | Rejection>;
+
+function addTo(progress: Progress, results: Results): void {
+  for (const [key, result] of results) {
+    if (typeof result === "object") progress.rejected.add(result);
+    if (result === "edited") progress.edited.add(key);
+    if (result === "conflict") progress.conflicts.add(key);
+    if (result === "written" || result === "conflict") progress.written += 1;
   }
 }
 
 async function applyBatch(
   client: Access,
   steps: readonly Step[],
-  progress: Progress,
+  results: Results,
   { keepsAuthors, writes, signal }: ApplyOptions,
 ): Promise<void> {
   const keys = steps.flatMap((step) => step.keys.map(({ key }) => key));
@@ -64,29 +85,28 @@ async function applyBatch(
   const liveOf = (key: string): LiveKey => reads.get(key) as LiveKey;
   const first: KeyVersions[] = [];
   const last: KeyVersions[] = [];
-  const edited: string[] = [];
+  const siblingsWanted = new Map<string, number>();
   for (const step of steps) {
     const present = (key: string) => liveOf(key).versions;
     const remaining = remainingOf(step, present, keepsAuthors, Date.now());
-    edited.push(...remaining.edited);
+    // An earlier attempt has written these, but got no reply.
+    if (remaining.writes.length + remaining.edited.length === 0)
+      for (const { key } of step.keys) if (results.get(key) === "sent") results.set(key, "written");
+    for (const key of remaining.edited) results.set(key, "edited");
     for (const { key, versions } of remaining.writes) {
       const { read } = liveOf(key);
       const context = read.type === "absent" ? CausalContext.empty : read.context;
       (isLast(step, key) ? last : first).push({ key, versions, context });
+      siblingsWanted.set(key, versions.length);
+      if (!results.has(key)) results.set(key, "sent");
     }
   }
-  const outcomes: PutOutcome[] = [];
+  const onDone = ({ key, siblings, rejection }: PutOutcome): void => {
+    if (rejection !== undefined) results.set(key, { key, message: rejection });
+    else results.set(key, siblings > (siblingsWanted.get(key) ?? 0) ? "conflict" : "written");
+  };
   for (const some of [first, last])
-    outcomes.push(...(await putVersions(client, some, { keepsAuthors, writes })));
-  // Counted only now, because a failed attempt is repeated.
-  const all = [...first, ...last];
-  for (const key of edited) progress.edited.add(key);
-  for (const [at, { key, siblings, rejection }] of outcomes.entries()) {
-    if (rejection !== undefined) progress.rejected.add({ key, message: rejection });
-    else progress.written += 1;
-    const isConflict = rejection === undefined && siblings > (all[at]?.versions.length ?? 0);
-    if (isConflict) progress.conflicts.add(key);
-  }
+    await putVersions(client, some, { keepsAuthors, writes, onDone });
 }
 
 /** The index makes a file visible, and lifting the lock a space. */

@@ -103,7 +103,8 @@ export async function carryOut(
       security: settings.security,
     });
     const details = { cause, applied: writes.applied };
-    const text = `${sentence(message)} Recovered so far: ${done()}.`;
-    throw new RequestFailedError(code, exitCode, text, [hint, AGAIN, undo], details);
+    const text = `${sentence(message)} Recovered so far: ${done()}.${writes.caveat}`;
+    const hints = [hint, writes.howToFinish(exitCode, AGAIN), writes.applied === "no" ? "" : undo];
+    throw new RequestFailedError(code, exitCode, text, hints, details);
   }
 }

@@ -170,16 +170,14 @@ export default class SiteMigrate extends VcCommand {
   }
 
   /** Says what was done, and how to continue. */
-  private failure(error: unknown, { changes }: Migration): RequestFailedError {
+  private failure(error: unknown, { changes, writes }: Migration): RequestFailedError {
     const security = this.asked?.security;
     const { code, exitCode, message, hint } = toCliError(error, { ifUnknown: "", security });
-    const done =
-      changes === 0
-        ? "Nothing was copied."
-        : `Until then, ${count(changes, "key")} ${changes === 1 ? "was" : "were"} copied.`;
-    return new RequestFailedError(code, exitCode, `${sentence(message)} ${done}`, [hint, AGAIN], {
+    const text = `${sentence(message)} ${writes.untilThen(changes, "key", "copied")}`;
+    const hints = [hint, writes.howToFinish(exitCode, AGAIN)];
+    return new RequestFailedError(code, exitCode, text, hints, {
       cause: error,
-      applied: changes === 0 ? "no" : "unknown",
+      applied: writes.applied,
     });
   }
 }

@@ -10,7 +10,6 @@ import type { Client, KeyUpdate } from "@vclock/sdk";
 import { forEachParallel } from "@vclock/toolkit/parallel";
 import { count } from "@vclock/toolkit/text";
 
-import type { Applied } from "../../cli/errors.js";
 import { rejectionOf, repeated, Writes } from "../../keys/bulk-writes.js";
 import {
   type AnyCollection,
@@ -52,17 +51,13 @@ export class TableImporter {
     likelyNulls: new Set(),
     notes: [],
   };
+  readonly writes: Writes = new Writes();
   readonly #client: Client;
   readonly #existing: Existing;
-  readonly #writes = new Writes();
 
   constructor(client: Client, existing: Existing) {
     this.#client = client;
     this.#existing = existing;
-  }
-
-  get applied(): Applied {
-    return this.#writes.applied;
   }
 
   /**
@@ -126,7 +121,7 @@ export class TableImporter {
     const kept = [...(record ? fieldsOf(record) : [])].filter(([name]) => !columns.has(name));
     const fields = Object.fromEntries([...kept, ...row.fields]);
     try {
-      await this.#writes.run(collection.insert({ ...fields, id: row.id }));
+      await this.writes.run(collection.insert({ ...fields, id: row.id }));
       return "written";
     } catch (error) {
       const other = error instanceof RecordExistsError && (await findRecord(collection, row.id));
@@ -155,7 +150,7 @@ export class TableImporter {
     const names = resolves ? [...differing, ...inConflict] : differing;
     if (names.length === 0) return "unchanged";
     const patch = Object.fromEntries(names.map((name) => [name, wanted.get(name)]));
-    await this.#writes.run(
+    await this.writes.run(
       resolves ? collection.resolve(record, patch) : collection.update(record, patch),
     );
     return "written";
@@ -172,7 +167,7 @@ export class TableImporter {
     );
     if (missing.length === 0) return "unchanged";
     const updates = missing.map(([name, value]) => [fieldKey(head, name), value] as KeyUpdate);
-    await this.#writes.run(this.#client.updateMany(updates, { context: "none", atomic: true }));
+    await this.writes.run(this.#client.updateMany(updates, { context: "none", atomic: true }));
     return "written";
   }
 }
