@@ -14,9 +14,12 @@ import { startSite } from "../systems/site.js";
 const WORKERS = { 1: 1, 2: 2, 4: 4, 8: 8 };
 /** The ratios divide by the figures of so many workers. */
 const BASE = 2;
-/** While they are idle, each device gets one reply and asks again. */
-export const FULL = { devices: 2_000, warmUpMs: 6_000, idleMs: WAIT_MS, editsMs: 12_000 };
-const QUICK = { devices: 20, warmUpMs: 0, idleMs: 100, editsMs: 500 };
+/**
+ * In a round, each idle device gets one reply and asks again. The warm-ups are long, because each
+ * of eight workers gets so few requests that it would still be compiling its code.
+ */
+export const FULL = { devices: 2_000, roundMs: WAIT_MS, shortRoundMs: 6_000, warmUpMs: 36_000 };
+const QUICK = { devices: 20, roundMs: 500, shortRoundMs: 100, warmUpMs: 0 };
 export const EDITS_PER_SECOND = 50;
 
 /** CPU time in microseconds, of one edit, or of one idle device in a second. */
@@ -37,7 +40,7 @@ interface Measured {
 export const workers: Benchmark = {
   name: "workers",
   title: "Devices on a site",
-  method: `${figure(FULL.devices)} devices on a site with the pattern \`${PATTERNS.join(" ")}\` and ${SERVERS} NATS servers. Each is an end user with a JWT and a WebSocket to any worker, and follows its private prefix and a space with ${TEAM_SIZE} members. The devices make the requests of \`@vclock/local\`, but keep no copy. They make ${EDITS_PER_SECOND} edits per second in their spaces, and each edit reaches all members. Figures are CPU time in µs: for one edit, without what idle devices cost meanwhile, and for one idle device in a second. A ratio divides the busiest worker's figure by that with ${BASE} workers.`,
+  method: `${figure(FULL.devices)} devices on a site with the pattern \`${PATTERNS.join(" ")}\` and ${SERVERS} NATS servers. Each is an end user with a JWT and a WebSocket to any worker, and follows its private prefix and a space with ${TEAM_SIZE} members. The devices make the requests of \`@vclock/local\`, but keep no copy. They make ${EDITS_PER_SECOND} edits per second in their spaces, and each edit reaches all members. Idle devices ask again every ${WAIT_MS / 1_000} s, evenly spread. Each load is measured for that long, after a warm-up. Figures are CPU time in µs: for one edit, without what idle devices cost meanwhile, and for one idle device in a second. A ratio divides the busiest worker's figure by that with ${BASE} workers.`,
   run: async (run) => {
     if (!isInstalled(nats)) return { head: ["–"], rows: [], notes: [leftOut(nats)] };
     const log = await startNats(run.workspace);
@@ -79,17 +82,21 @@ async function measure(run: Run, log: NatsServers, count: number): Promise<Measu
   try {
     progress(`site of ${count}: connecting ${figure(devices)} devices`);
     await teams.start(workspace, devices);
-    await teams.edit(EDITS_PER_SECOND, sizes.warmUpMs);
 
     progress(`site of ${count}: idle devices`);
+    teams.roundMs = sizes.shortRoundMs;
+    await delay(sizes.warmUpMs);
+    teams.roundMs = sizes.roundMs;
+    await delay(sizes.shortRoundMs);
     const endIdle = countCpu(pids);
-    await delay(sizes.idleMs);
+    await delay(sizes.roundMs);
     const idle = endIdle();
     const idleShares = idle.eachMs.map((ms) => ms / idle.tookMs);
 
     progress(`site of ${count}: edits`);
+    await teams.edit(EDITS_PER_SECOND, sizes.warmUpMs);
     const endEdits = countCpu(pids);
-    const edits = await teams.edit(EDITS_PER_SECOND, sizes.editsMs);
+    const edits = await teams.edit(EDITS_PER_SECOND, sizes.roundMs);
     const busy = endEdits();
     const editsMs = busy.eachMs.map((ms, at) => ms - (idleShares[at] ?? 0) * busy.tookMs);
     return {

@@ -56,6 +56,8 @@ export class Crowd {
   isRefused = false;
   /** Called when a change has reached a device that was waiting for one. */
   onChange: () => void = () => {};
+  /** How long a device lets the server wait next. */
+  waitMs: (device: Device) => number = () => WAIT_MS;
   readonly url: string;
   readonly #devices: Device[] = [];
 
@@ -75,6 +77,8 @@ export class Crowd {
 }
 
 class Device {
+  /** Its place in a round of all devices, from 0 to 1. */
+  readonly phase: number = Math.random();
   readonly #crowd: Crowd;
   readonly #opening: Uint8Array;
   readonly #common: { prefix: string; device: NonNullable<ChangesRequest["device"]> };
@@ -143,7 +147,7 @@ class Device {
     this.#clock = (yield asked).next;
     this.#run = run;
     this.#setOnline(true);
-    for (;;) yield [{ since: this.#clock, waitMs: WAIT_MS }];
+    for (;;) yield [{ since: this.#clock, waitMs: this.#crowd.waitMs(this) }];
   }
 
   /** Takes a reply of the open stream, and gives credit as a device does. */

@@ -8,7 +8,7 @@ import { TIMEOUT_MS } from "../systems/system.js";
 import type { Cluster } from "../systems/vclock.js";
 import type { Workspace } from "../workspace.js";
 import { inGroups, KEYS_PER_USER, OPENED_AT_ONCE } from "./app.js";
-import { Crowd } from "./crowd.js";
+import { Crowd, WAIT_MS } from "./crowd.js";
 
 const OWN = ["users/{sub}/"];
 export const PERMISSIONS = {
@@ -30,6 +30,8 @@ function spaceOf(device: number): string {
 }
 
 export class Teams {
+  /** In this time, each idle device asks once. They are spread over it, as real ones are. */
+  roundMs: number = WAIT_MS;
   /** One for each worker. */
   readonly #crowds: readonly Crowd[];
   readonly #devices: ReturnType<Crowd["add"]>[] = [];
@@ -40,6 +42,7 @@ export class Teams {
     readonly users: EndUsers,
   ) {
     this.#crowds = site.httpAddresses.map((address) => new Crowd(`ws://${address}`));
+    for (const crowd of this.#crowds) crowd.waitMs = ({ phase }) => this.#untilTurnMs(phase);
   }
 
   /** Writes the data of so many users, and waits until their devices have it. */
@@ -76,6 +79,11 @@ export class Teams {
 
   close(): void {
     for (const crowd of this.#crowds) crowd.close();
+  }
+
+  #untilTurnMs(phase: number): number {
+    const { roundMs } = this;
+    return Math.ceil(roundMs - ((performance.now() + phase * roundMs) % roundMs));
   }
 
   get #online(): number {
