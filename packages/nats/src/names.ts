@@ -141,7 +141,8 @@ export function streamOf(name: string, copiedBy?: string): string {
  * 2 if a description has a field that earlier releases must not ignore. They refuse such a log, and
  * its backups.
  */
-export function versionOf({ patterns, origin }: Description): 1 | 2 {
+export function versionOf(description: Description): 1 | 2 {
+  const { patterns, origin } = description;
   return patterns === undefined && origin === undefined ? 1 : 2;
 }
 
