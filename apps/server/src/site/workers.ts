@@ -9,13 +9,7 @@ import {
   type ErrorReply,
   type WorkerReply,
 } from "@vclock/protocol";
-import {
-  hasPart,
-  isWrite,
-  needsReceipts,
-  NO_AUTHORS,
-  withTimeLeft,
-} from "@vclock/protocol/internal";
+import { hasPart, isWrite, NO_AUTHORS, withTimeLeft } from "@vclock/protocol/internal";
 import type { PartRange } from "@vclock/replica/site";
 import { codeOf, messageOf } from "../errors/errors.js";
 import { failure } from "../errors/failure.js";
@@ -94,9 +88,6 @@ const DEVICE_AGAIN_MS = 2_000;
 const TRAVEL_MS = 250;
 /** The request itself is too large for NATS, so no worker got it. */
 const TOO_LARGE = "VC_NATS_MESSAGE_TOO_LARGE";
-
-/** Workers exchange no hellos, and one that cannot decode a request stays silent. */
-const OLDER_WORKER = ". If it runs a release without ids and devices, upgrade it";
 
 export class Workers {
   readonly name: string;
@@ -246,12 +237,11 @@ export class Workers {
   #failure(request: ClientRequest, error: unknown): FailedRequest {
     const isTooLarge = codeOf(error) === TOO_LARGE;
     const isSilent = codeOf(error) === "VC_WORKER_UNAVAILABLE";
-    const mayBeOlder = isSilent && needsReceipts(request);
     const reply = failure(this.name, {
       id: request.id,
       code: isTooLarge ? "too-large" : "unavailable",
       applied: isTooLarge || !isWrite(request) ? "no" : (appliedOf(error) ?? "unknown"),
-      message: messageOf(error) + (mayBeOlder ? OLDER_WORKER : ""),
+      message: messageOf(error),
     });
     return new FailedRequest(isSilent ? { ...reply, detail: "part-unavailable" } : reply);
   }

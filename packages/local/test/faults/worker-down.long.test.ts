@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { initSite } from "@vclock/nats";
 import { partOfPrefix } from "@vclock/protocol/internal";
+import { connect, VclockError } from "@vclock/sdk";
 import { NatsCluster, natsVersion, skipped } from "@vclock/toolkit/nats";
 import { freePorts, LOOPBACK } from "@vclock/toolkit/ports";
 import { serverCommand, ServerProcess } from "@vclock/toolkit/server-process";
@@ -181,6 +182,10 @@ describe.skipIf(natsVersion === undefined)(`a worker${skipped}`, { timeout: 180_
     await site.backend.update(`${blue.prefix}news`, "new");
     await shows(ann.local, `${blue.prefix}news`, "new");
     await waitsFor(ann, own);
+    // End users see this message.
+    const client = await clientOf(site.ports.slice(0, 1), site.issuer.token(name));
+    const write = client.update(note, "milk", { id: "a", context: "none", timeoutMs: 2_000 });
+    await expect(write).rejects.toThrow(/^part \d is unavailable: no worker serves it$/);
     expect(ann.spaces.all).toMatchObject([{ state: "current" }]);
     await ann.local.close();
 
@@ -200,6 +205,27 @@ describe.skipIf(natsVersion === undefined)(`a worker${skipped}`, { timeout: 180_
     await again.sync();
     expect(await valuesOf(again.local, note)).toEqual(["milk"]);
     expect(again.local.status.unreachable).toBeUndefined();
+  });
+
+  it("that is stopped holds up a follower of all spaces, for as long as giveUpMs says", async () => {
+    const site = await startTeams();
+    const ann = await site.person(userIn(NEAR, "ann"));
+    const blue = await spaceIn(OTHER, ann);
+    await collection(ann.local, `${blue.prefix}cards/`, { schema }).insert({ title: "card" });
+    await ann.sync();
+    const servers = `${LOOPBACK}:${site.ports[0]}`;
+    await using client = await connect({ servers, token: BACKEND, timeoutMs: 1_000 });
+    const follow = (space: string, giveUpMs?: number) =>
+      all(followRecords(client, `${space}cards/`, { schema, once: true, giveUpMs }));
+    await site.last.stop();
+
+    const patient = follow("spaces/*/", Infinity).catch((error: unknown) => error);
+    const card = [{ record: { title: "card" } }];
+    expect(await follow(blue.prefix, Infinity)).toMatchObject(card);
+    for (const giveUpMs of [undefined, 0])
+      await expect(follow("spaces/*/", giveUpMs)).rejects.toThrow(VclockError);
+    await site.startLast();
+    expect(await patient).toMatchObject(card);
   });
 
   it("that is killed does not keep a user from joining a space of another", async () => {

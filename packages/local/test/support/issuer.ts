@@ -9,7 +9,12 @@ import { temporaryFolder } from "./world.js";
 export const BACKEND = "backend";
 const hash = createHash("sha256").update(BACKEND).digest("base64url");
 const users = {
-  backend: { tokens: [`sha256:${hash}`], write: ["spaces/", "users/"], list: ["spaces/"] },
+  backend: {
+    tokens: [`sha256:${hash}`],
+    write: ["spaces/", "users/"],
+    list: ["spaces/"],
+    watch: ["spaces/"],
+  },
 };
 
 export async function startIssuer(more: object = {}) {

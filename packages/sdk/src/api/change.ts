@@ -11,7 +11,10 @@ export interface ChangesOptions {
   readonly since?: string | VersionVector | CausalContext | undefined;
   /** Ends after the present changes instead of waiting for more. Default false. */
   readonly once?: boolean | undefined;
-  /** How long servers may be unavailable before the iteration fails; default 60,000 ms. */
+  /**
+   * How long to retry after a request has failed because servers are unavailable. By default, that
+   * is 60,000 ms, but a failure of the very first request ends the iteration.
+   */
   readonly giveUpMs?: number | undefined;
   /** Keys per request; default 1,000. */
   readonly pageSize?: number | undefined;

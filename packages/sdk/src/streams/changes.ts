@@ -45,7 +45,8 @@ export class ChangeStream<T> implements Changes<T> {
   readonly #limit: number;
   readonly #items: AsyncGenerator<Change<T>, void, undefined>;
   readonly #cursor: ChangeCursor;
-  #isAnswered = false;
+  /** Without `giveUpMs`, a first request that fails is an error at once, like any other request. */
+  #isPatient: boolean;
 
   /** @throws {InvalidOptionError}, {InvalidKeyError}, {InvalidContextError} */
   constructor(deps: ChangesDeps, prefix: string, options: ChangesOptions) {
@@ -56,6 +57,7 @@ export class ChangeStream<T> implements Changes<T> {
     const { giveUpMs = GIVE_UP_MS } = options;
     if (!(giveUpMs >= 0))
       throw new InvalidOptionError(`giveUpMs must be a number of at least 0, not ${giveUpMs}`);
+    this.#isPatient = options.giveUpMs !== undefined;
     this.#cursor = new ChangeCursor(sinceOf(options.since), deps.state?.clock);
     this.#items = this.#follow();
   }
@@ -106,7 +108,7 @@ export class ChangeStream<T> implements Changes<T> {
         if (!isAborted(signal)) throw error;
       });
       if (reply === undefined) return;
-      this.#isAnswered = true;
+      this.#isPatient = true;
       yield reply;
       if (once && isComplete(reply)) return;
       waitMs = once ? 0 : WAIT_MS;
@@ -127,7 +129,7 @@ export class ChangeStream<T> implements Changes<T> {
       // Use `deadlineIn`, because the steady clock only counts long waits while a deadline is set.
       giveUpAtMs ??= Number.isFinite(giveUpMs) ? deadlineIn(giveUpMs) : giveUpMs;
       const isOver = steadyNow() >= giveUpAtMs;
-      if (!this.#isAnswered || isOver || !isTroubleOfServer(error)) throw error;
+      if (!this.#isPatient || isOver || !isTroubleOfServer(error)) throw error;
       await pause(pauseMs, signal);
       if (isAborted(signal)) throw error;
       // Without a wait, the next request shows soon whether the server answers.

@@ -11,8 +11,8 @@ export interface FollowOptions<T, Input = T> extends CollectionOptions<T, Input>
   /** Ends after the present changes instead of waiting for more. Default false. */
   readonly once?: boolean | undefined;
   /**
-   * How long servers may be unavailable before the loop throws; default 60,000 ms. It applies once
-   * a server has answered.
+   * How long to retry after a request has failed because servers are unavailable. By default, that
+   * is 60,000 ms, but a failure of the very first request ends the loop.
    */
   readonly giveUpMs?: number | undefined;
   /** Ends the loop without an error. */
