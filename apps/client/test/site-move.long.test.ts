@@ -1,13 +1,14 @@
 /** `vc site move`, with real servers and NATS. @see SPEC.md S-16 */
-import { rm } from "node:fs/promises";
+import { rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 
 import { connectSite } from "@vclock/nats";
 import { natsVersion, skipped } from "@vclock/toolkit/nats";
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, onTestFinished } from "vitest";
 
-import { runJson } from "./support/in-process.js";
-import { BACKEND, clientOf, PATIENT, prepareMove } from "./support/move.js";
+import { runCommand, runJson } from "./support/in-process.js";
+import { BACKEND, clientOf, OPERATOR, PATIENT, prepareMove } from "./support/move.js";
+import { finished, startVc, untilPrinted } from "./support/processes.js";
 
 const PATTERN = ["--pattern", "users/*/"];
 const KEYS = Array.from({ length: 12 }, (_, at) => `key-${at}`);
@@ -91,6 +92,63 @@ describe.skipIf(natsVersion === undefined)(`a move into a site${skipped}`, () =>
     expect(await refusal("eu", ["--yes"])).toContain("needs every server");
     await startMember(2);
     await old.update("color", "red", { consistency: "all" });
+  });
+
+  it("sends the user to the workers, with a command that starts one", async () => {
+    const { servers, members, httpPorts, init, siteFlags, accessFile, dir } = await prepareMove(1);
+    await (await clientOf(servers)).update("color", "blue");
+    await init("eu", ...PATTERN);
+    const config = join(dir, "old.json");
+    await writeFile(
+      config,
+      JSON.stringify({ servers: [`${members[0]?.host}:${members[0]?.port}`] }),
+    );
+    const old = ["--config", config];
+    const http = ["--http-ports", `${httpPorts[0]}`];
+    const operator = { VC_TOKEN: OPERATOR, VC_TIMEOUT_MS: "30000" };
+    const moved = await runCommand(
+      ["site move", ...old, ...http, ...siteFlags("eu"), "--yes"],
+      operator,
+    );
+    for (const words of [["read", "color", "--timeout", "1s"], ["status"], ["doctor", ...http]]) {
+      const { code, stdout, stderr } = await runCommand([...words, ...old], operator);
+      expect(code).not.toBe(0);
+      expect(stdout + stderr).toContain("this cluster has moved to the site eu: use its workers");
+      expect(stdout + stderr).not.toMatch(
+        /another server|\bdown\b|No server answers|: +(?:npx )?vc serve/,
+      );
+    }
+
+    await servers[0]?.stop();
+    const [, suggested = ""] = /vc (serve .*)/.exec(moved.stderr) ?? [];
+    const words = suggested.split(" ").map((word) => (word === "FILE" ? accessFile : word));
+    // Without the config file, it would take the default port.
+    expect(words).toContain(config);
+    const worker = startVc([...words, "--http-ports", "none"], {}, "pipe", "pipe", dir);
+    const ended = finished(worker);
+    onTestFinished(async () => void (worker.kill() && (await ended)));
+    const read = () => runCommand(["read", "color", ...old], { ...operator, VC_TOKEN: BACKEND });
+    await expect.poll(read, PATIENT).toMatchObject({ code: 0, stdout: "blue\n" });
+  });
+
+  it("says how to go on before it can be killed, and then finishes", async () => {
+    const { servers, init, move, moveWords, worker, nats } = await prepareMove(3);
+    await (await clientOf(servers)).update("color", "blue");
+    await init("eu", ...PATTERN);
+    const env = { VC_TOKEN: OPERATOR, VC_TIMEOUT_MS: "30000" };
+    const child = startVc(["site", "move", ...moveWords("eu"), "--yes"], env);
+    const ended = finished(child);
+    await untilPrinted(child, "run the same command again");
+    child.kill("SIGKILL");
+    await ended;
+    expect((await move("eu", ["--yes"])).code).toBe(0);
+
+    // As if it had been killed while it saved the snapshot. All are closed, so it does not ask.
+    const site = await connectSite({ servers: nats.addresses, site: "eu" });
+    await site.snapshots.clear();
+    await site.close();
+    expect((await move("eu", [])).code).toBe(0);
+    expect(await (await clientOf([await worker("eu", "w1")])).get("color")).toBe("blue");
   });
 
   it("takes an update that only one member has, and keeps the members closed", async () => {

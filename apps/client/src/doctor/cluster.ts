@@ -40,6 +40,8 @@ export function checkCluster(
     if (after.servers.some((server) => !server.up && server.code === "VC_NOT_ALLOWED")) {
       return [finding.skipped("answers", "No server shows its state to you.")];
     }
+    if (after.servers.some((server) => !server.up && server.code === "VC_STOPPED"))
+      return [finding.problem("answers", "No server takes requests.")];
     const canStart =
       configured.every(isOnThisMachine) &&
       after.servers.every((server) => !server.up && server.detail === "connection-refused");

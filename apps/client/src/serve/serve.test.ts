@@ -145,7 +145,7 @@ describe("the plan", () => {
   it.each<[Partial<ServeFlags>, RegExp]>([
     [{ only: ["s4"] }, /--only: unknown server "s4"/],
     [{ only: ["0"] }, /--only: unknown server "0"/],
-    [{ "http-ports": ["1"] }, /--http-ports has 1 values for 3 servers/],
+    [{ "http-ports": ["1"] }, /--http-ports has 1 value for 3 servers/],
     [{ "http-ports": ["none", "none"] }, /--http-ports has 2 values for 3 servers/],
     [{ "http-ports": ["1", "nine", "2"] }, /"nine" is not a port/],
   ])("refuses %j", (more, message) => {

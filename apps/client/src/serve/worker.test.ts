@@ -44,6 +44,16 @@ describe("a worker", () => {
     expect(() => plan({ worker: "3/3" }, listed)).toThrow("there is no server 3 in the list");
   });
 
+  it("says which of the HTTP ports of all workers is its own", () => {
+    const flags = { worker: "2/3", "http-ports": ["8001", "8002", "8003"] };
+    expect(() => plan(flags, { VC_SERVERS: "h:1001,h:1002,h:1003" })).toThrow(
+      expect.objectContaining({
+        message: "--http-ports has 3 values, but this command starts only one worker.",
+        hint: "Give only the HTTP port of this worker:  --http-ports 8002",
+      }),
+    );
+  });
+
   it.each([
     [{ worker: "0/8" }, "--worker"],
     [{ worker: "9/8" }, "--worker"],

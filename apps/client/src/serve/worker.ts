@@ -53,6 +53,7 @@ export function planWorker(
   const { site = "" } = flags;
   const { parts, place } = shareOf(flags);
   const server = addressOf(settings, place);
+  checkOneHttpPort(flags["http-ports"] ?? [], place);
   const alone = { ...settings, data: join(settings.data, site), servers: [server] };
   const files = natsFilesOf(settings.security, server.name);
   const skipsLostEntries = flags["skip-lost-entries"];
@@ -63,6 +64,15 @@ export function planWorker(
     ...files,
     skipsLostEntries,
   });
+}
+
+/** Other commands take the HTTP ports of all workers, so users pass the same list here. */
+function checkOneHttpPort(ports: readonly string[], place: number): void {
+  if (ports.length <= 1) return;
+  throw new UsageError(
+    `--http-ports has ${ports.length} values, but this command starts only one worker.`,
+    `Give only the HTTP port of this worker:  --http-ports ${ports[place - 1] ?? "PORT"}`,
+  );
 }
 
 /**

@@ -1,3 +1,5 @@
+import { count } from "@vclock/toolkit/text";
+
 import { UsageError } from "../cli/errors.js";
 import { parsePort, type ServerAddress } from "./address.js";
 
@@ -32,7 +34,7 @@ export function adminPortsOf(
   });
   if (ports.length !== servers.length) {
     throw new UsageError(
-      `--http-ports has ${ports.length} values for ${servers.length} servers`,
+      `--http-ports has ${count(ports.length, "value")} for ${count(servers.length, "server")}`,
       "Give a port or none for each server, or a single none for all.",
     );
   }

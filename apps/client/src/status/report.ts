@@ -144,7 +144,7 @@ function serverRows(servers: readonly ServerState[], troubles: Troubles, view: V
   for (const [i, server] of servers.entries()) {
     const name: Cell = { text: server.name, style: (text) => out.nth(i, text) };
     if (!server.up) {
-      const text = troubles.has(server.name) ? "error" : "down";
+      const text = troubles.has(server.name) || server.code === "VC_STOPPED" ? "error" : "down";
       rows.push([name, { text: server.address }, { text, style: out.red }]);
       continue;
     }

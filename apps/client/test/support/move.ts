@@ -47,14 +47,23 @@ export async function prepareMove(size: number, issuerMore: object = {}) {
   await Promise.all(servers.map((server) => server.untilServing()));
 
   const siteFlags = (site: string) => ["--nats", nats.addresses.join(), "--site", site];
+  const moveWords = (site: string, count = size): string[] => {
+    const some = (all: readonly number[]) => all.slice(0, count).map(String);
+    const hosts = some(ports).map(() => LOOPBACK);
+    const cluster = ["--hosts", ...hosts, "--ports", ...some(ports)];
+    return [...cluster, "--http-ports", ...some(httpPorts), ...siteFlags(site)];
+  };
   return {
     dir,
     nats,
     token,
+    accessFile,
     members,
+    httpPorts,
     servers,
     startMember,
     siteFlags,
+    moveWords,
     async init(site: string, ...flags: string[]): Promise<void> {
       const replicas = ["--replicas", `${SITE_SERVERS}`];
       const { code, stderr } = await runCommand([
@@ -67,18 +76,8 @@ export async function prepareMove(size: number, issuerMore: object = {}) {
     },
     /** Runs `vc site move` with the first `count` members. */
     move(site: string, flags: readonly string[], { count = size, as = OPERATOR } = {}) {
-      const some = (all: readonly number[]) => all.slice(0, count).map(String);
-      const hosts = some(ports).map(() => LOOPBACK);
-      const cluster = [
-        "--hosts",
-        ...hosts,
-        "--ports",
-        ...some(ports),
-        "--http-ports",
-        ...some(httpPorts),
-      ];
       const env = { VC_TOKEN: as, VC_TIMEOUT_MS: "30000" };
-      return runJson(["site move", ...cluster, ...siteFlags(site), ...flags], env);
+      return runJson(["site move", ...moveWords(site, count), ...flags], env);
     },
     /** @param parts such as `1/2` */
     async worker(site: string, name: string, parts?: string): Promise<RunningServer> {

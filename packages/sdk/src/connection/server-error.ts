@@ -40,7 +40,8 @@ const meanings = {
   },
   "too-large": { Error: errors.TooLargeError, hint: undefined },
   "bad-request": { Error: errors.BadRequestError, hint: undefined },
-  stopped: { Error: errors.StoppedError, hint: "Ask another server." },
+  // The client has tried its other servers, and those of a cluster that has moved all say the same.
+  stopped: { Error: errors.StoppedError, hint: undefined },
 } satisfies Record<ErrorCode, Meaning>;
 
 const SITE_HINT = "Try again when all workers of the site are up, and NATS.";

@@ -24,6 +24,7 @@ import { connectionFlags, connectionOf, NATS_EXITS, siteFlag } from "../../site/
 /** How long the members may take to exchange their last updates. */
 const CATCH_UP_MS = 60_000;
 
+const CLOSING = "The servers now close. If this is interrupted, run the same command again.";
 const UNFINISHED = [
   "The cluster may refuse its clients now. To finish the move, run the same command again.",
   "To go back to the cluster instead, delete the file moved in each server's data folder, and restart the servers.",
@@ -100,6 +101,8 @@ export default class SiteMove extends VcCommand {
       movedTo: others.length === 0 ? movedTo : undefined,
       confirm: (site) => this.confirm(site, members, flags),
       close: async (site) => {
+        // Printed now, because after Ctrl-C or a kill, the cluster stays closed without a word.
+        this.ui.rest({ notes: [CLOSING] });
         const progress = (this.#progress = startProgress("closing the cluster", process.stderr));
         const { address, server, clock } = await closeMembers(asking, site.id, CATCH_UP_MS);
         const { firstSnapshot } = await import("@vclock/server/internal/backup");
@@ -119,7 +122,8 @@ export default class SiteMove extends VcCommand {
     flags: MoveFlags,
   ): Promise<void> {
     checkDestination(site, members, flags.force);
-    if (flags.yes) return;
+    // An interrupted move may have closed all servers. Then there is nothing left to agree to.
+    if (flags.yes || members.every(({ movedTo }) => movedTo === site.id)) return;
     const servers = list(members.map(({ server }) => server));
     const what = `${servers} will refuse all clients from now on.`;
     if (!this.canAsk)
@@ -134,8 +138,8 @@ export default class SiteMove extends VcCommand {
     const { site } = flags;
     const servers = members.map(({ server }) => server);
     const { call } = this.ui.view;
-    // The ports are those of the old servers.
-    const ofSite = call.flags.filter(({ name }) => /^(?:nats|site$|cluster$)/.test(name));
+    // The ports are those of the old servers. A config file may have the cluster's name and TLS.
+    const ofSite = call.flags.filter(({ name }) => /^(?:nats|site$|cluster$|config$)/.test(name));
     const serve = commandLine({ ...call, flags: ofSite }, "serve", [], ["--access-file", "FILE"]);
     this.#progress?.stop();
     this.print({
