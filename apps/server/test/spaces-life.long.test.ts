@@ -216,7 +216,9 @@ describe.each(STAMPING_HOSTS)("at a %s", (kind) => {
     await set(host.root, member("owner"), "writer");
     expect(await texts(host.root, STEPPED_DOWN)).toEqual([]);
     expect(await says(set(host.root, member("owner"), "none"))).toBe("ok");
-    expect(outcome(await ann.read(`${SPACE}k`))).toBe(`app:owner was removed from ${SPACE}`);
+    expect(outcome(await ann.read(`${SPACE}k`))).toBe(
+      `app:owner was removed from ${SPACE}, or has left it`,
+    );
   });
 
   it("refuses a backend's typo in a role, but lets it delete any key", async () => {

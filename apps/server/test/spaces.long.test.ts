@@ -288,7 +288,7 @@ describe.each(HOSTS)("at a %s", (kind) => {
     for (const reply of await Promise.all(watches))
       expect(reply).toMatchObject({
         reason: "not-allowed",
-        message: `app:writer was removed from ${SPACE}`,
+        message: `app:writer was removed from ${SPACE}, or has left it`,
       });
     expect(await ended).toBe("broken");
     expect(streamed).not.toContain("secret");

@@ -160,7 +160,8 @@ function denialOf(user: string, demand: Demand, view: View): Denial | undefined 
   const addsKey = demand.isWrite === true && needed !== "owner";
   if (isDeleted && (!isEnough || addsKey)) return deletion(space);
   if (isEnough) return undefined;
-  if (role === "none") return removal(user, space);
+  if (role === "none")
+    return { message: `${user} was removed from ${space}, or has left it`, detail: "removed" };
   const what = needed === "owner" ? "the owner's rights" : needed;
   const message = `${user} has the role ${role} in ${space}, and this needs ${what}`;
   return { message: demand.message ?? message, detail: "weak-role" };
