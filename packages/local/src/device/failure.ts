@@ -5,6 +5,13 @@ import type { Failure } from "./state.js";
 
 const FINAL_CODES = new Set(["VC_BAD_REQUEST", "VC_TOO_LARGE", "VC_TOO_MANY_SIBLINGS"]);
 
+/** For work that the device holds back, because it knows that a worker does not answer. */
+export const WORKER_DOWN: Failure = {
+  code: "VC_UNAVAILABLE",
+  detail: "part-unavailable",
+  message: "A worker of the site does not answer",
+};
+
 /** A failure, as an exception. */
 export class FailureError extends VclockError {
   readonly code: string;

@@ -1,6 +1,6 @@
 /** Decides when each download runs, and caches its result. */
 import { onAbort } from "@vclock/sdk/internal";
-import { failureOf, type Foundation, getChannel } from "../foundation/index.js";
+import { failureOf, type Foundation, getChannel, WORKER_DOWN } from "../foundation/index.js";
 import { attempt, type Download, type Outcome } from "./download.js";
 import type { FileCache } from "./file-cache.js";
 import { CHUNK_BYTES } from "./layout.js";
@@ -43,9 +43,11 @@ export class Fetcher {
     await earlier?.catch(() => {});
     const blob = await this.#cache.read(file);
     if (blob !== undefined) return { type: "ready", blob };
-    return (file.size > CHUNK_BYTES ? this.#large : this.#small).run(async () => {
+    return (file.size > CHUNK_BYTES ? this.#large : this.#small).run(async (): Promise<Outcome> => {
       // If a download failed to connect while this one was queued, do not try again.
       if (this.#unreachable !== undefined && this.#unreachable !== known) return this.#unreachable;
+      // The request would keep its slot until it times out, and hold up the files of other spaces.
+      if (this.#foundation.isUnreachable(file.key)) return { type: "missing", error: WORKER_DOWN };
       return this.#attempt(download).catch((error: unknown) => this.#failed(download, error));
     });
   }

@@ -112,15 +112,17 @@ class LocalFiles implements Files {
     const sender = new Sender(foundation, this.cache);
     this.#worker = this.#queue.work((task, attempt) => sender.perform(task, attempt));
     this.#queue.onChange((change) => this.#changed(change));
-    let wasOnline = local.status.online;
+    let before = local.status;
     local.onEvent(({ type }) => {
       // The event also reports too many pending changes, which no removal of files would help.
       if (type === "storage-full" && foundation.isStorageFull) this.keeper.deviceFull();
-      if (local.status.online && !wasOnline) {
+      const { online, unreachable = [] } = local.status;
+      const isWorkerBack = unreachable.length < (before.unreachable?.length ?? 0);
+      if (online && (!before.online || isWorkerBack)) {
         this.#wake();
         this.keeper.retry();
       }
-      wasOnline = local.status.online;
+      before = local.status;
     });
     this.pending = this.#queue.pending();
     this.cache.trimSoon();

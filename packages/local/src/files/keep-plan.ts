@@ -13,7 +13,7 @@
  *
  * @see SPEC.md D-16
  */
-import type { Failure } from "../foundation/index.js";
+import { type Failure, needsOtherWorker } from "../foundation/index.js";
 import type { FileRef, MissingFile } from "./api.js";
 import { CHUNK_BYTES, roomOf } from "./layout.js";
 
@@ -115,7 +115,9 @@ export class KeepPlan {
 
   ended(name: string, result: KeepResult, nowMs: number): void {
     this.#running.delete(name);
-    const isError = result.type === "missing" && result.error !== undefined;
+    const error = result.type === "missing" ? result.error : undefined;
+    // A worker that is down is no reason to pause the files of other workers.
+    const isError = error !== undefined && !needsOtherWorker(error);
     this.#errors = isError ? this.#errors + 1 : 0;
     this.#resumeAtMs = isError ? nowMs + pauseMs(Math.ceil(this.#errors / DOWNLOADS_MAX)) : 0;
     if (result.type === "ready") {

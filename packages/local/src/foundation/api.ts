@@ -7,6 +7,7 @@
  */
 import type { Dot, VersionVector } from "@vclock/clock";
 import type { Value } from "@vclock/protocol";
+import type { Partitioning } from "@vclock/protocol/internal";
 import type { RecordWrite } from "@vclock/protocol/internal";
 import type { LocalWriteOptions, LocalWritten } from "../api.js";
 import type { Range } from "../device/key-order.js";
@@ -21,6 +22,10 @@ export interface Foundation extends Transactional {
   readonly hasServers: boolean;
   /** Whether it is connected to a server from before profiles and step-downs. */
   readonly hasOlderServer: boolean;
+  /** How the servers divide the keys; `undefined` without a connection. */
+  readonly parts: Partitioning | undefined;
+  /** Whether the device knows that the worker of a key is down (D-21). */
+  isUnreachable(key: string): boolean;
   /** Whether the storage has just refused a write of this tab for lack of room. */
   readonly isStorageFull: boolean;
   /** Fires when the copy closes. */

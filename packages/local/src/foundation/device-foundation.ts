@@ -86,6 +86,14 @@ export class DeviceFoundation implements Foundation {
     return this.engine.monitor.hasOlderServer;
   }
 
+  get parts(): Foundation["parts"] {
+    return this.engine.monitor.parts;
+  }
+
+  isUnreachable(key: string): boolean {
+    return this.engine.monitor.isUnreachable(key);
+  }
+
   get isStorageFull(): boolean {
     return this.engine.database.lacksRoom;
   }

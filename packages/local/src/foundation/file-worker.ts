@@ -71,8 +71,10 @@ export class DeviceFileWorker implements FileWorker {
   }
 
   #tasks(delta: StateChanges): FileTask[] {
-    const isOutboxAtQuota = this.#engine.monitor.status.error?.detail === "quota";
-    return listTasks(delta, this.#now.wallMs, isOutboxAtQuota);
+    const { monitor } = this.#engine;
+    const isOutboxAtQuota = monitor.status.error?.detail === "quota";
+    const tasks = listTasks(delta, this.#now.wallMs, isOutboxAtQuota);
+    return tasks.filter(({ job }) => !monitor.isUnreachable(job.file.key));
   }
 
   #waitMs(): number {

@@ -11,7 +11,7 @@ export { getChannel, getFileQueue, housekeep } from "./parts.js";
 
 // Helpers without state.
 export { checkProfile, type Profile, profileIn } from "./profile.js";
-export { FailureError, failureOf } from "../device/failure.js";
+export { FailureError, failureOf, needsOtherWorker, WORKER_DOWN } from "../device/failure.js";
 export { groupBy } from "../device/group-by.js";
 export { compareKeys, firstWhere } from "../device/key-order.js";
 export { idFrom } from "../device/network/core.js";

@@ -186,7 +186,8 @@ export interface Spaces {
    * role, and raises only one that came from a link.
    *
    * @param link the whole link, its route with the parameters, or the value of `join`
-   * @param options `signal` ends the wait, which lasts while the user is offline or signed out
+   * @param options `signal` ends the wait, which lasts while the user is offline or signed out.
+   *   If the request was sent by then, the space may still appear in `all`
    * @throws {InvalidOptionError} if the text is no link of `invite`
    * @throws {NotAllowedError} if the invitation is no longer valid, or the user was removed
    * @throws {StoreFullError} if the user's quota has no room for the membership

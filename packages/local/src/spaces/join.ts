@@ -2,11 +2,12 @@
 import { isMemberName, JOIN, MEMBERS, spaceKeyOf } from "@vclock/protocol/internal";
 import { AbortedError, ClosedError, NotAllowedError, StoreFullError } from "@vclock/sdk";
 import { onAbort } from "@vclock/sdk/internal";
-import { failureOf, type Outcome } from "../foundation/index.js";
+import { failureOf, getChannel, needsOtherWorker, type Outcome } from "../foundation/index.js";
 import type { Link } from "./link.js";
 import { type SpaceParts, write } from "./parts.js";
 
 const POLL_MS = 100;
+const WORKER_POLL_MS = 1_000;
 
 /** The name that the servers have given the user. */
 export async function userOf(parts: SpaceParts, signal: AbortSignal | undefined): Promise<string> {
@@ -38,26 +39,77 @@ export async function listArrived(
   });
   for (const end of ends) end();
   if (foundation.closed.aborted) throw new ClosedError("The local copy is closed");
+  throwIfAborted(signal);
+}
+
+function throwIfAborted(signal: AbortSignal | undefined): void {
   if (signal?.aborted)
     throw new AbortedError("The caller aborted the wait", { cause: signal.reason });
 }
 
-/** The request goes through the outbox, so that it gets a receipt and the session covers it. */
+/**
+ * A push that was sent cannot be taken back, and later edits wait behind it. So in a site, a join
+ * starts only when the worker of its space has answered. A denial is an answer too.
+ */
+export async function workerAnswered(
+  parts: SpaceParts,
+  space: string,
+  signal: AbortSignal | undefined,
+): Promise<void> {
+  const { foundation } = parts;
+  // The wait after the request reports any error.
+  if (foundation.parts === undefined) await sync(parts, signal, () => true).catch(failureOf);
+  const key = space + MEMBERS + foundation.user;
+  const read = { type: "read", key, consistency: "one", session: undefined } as const;
+  while ((foundation.parts?.count ?? 1) > 1) {
+    const reply = getChannel(foundation).request(read, { owner: {}, signal });
+    const failure = await reply.then(() => undefined, failureOf);
+    if (failure === undefined || !needsOtherWorker(failure)) break;
+    const ends: ((() => void) | undefined)[] = [];
+    await new Promise<void>((resolve) => {
+      ends.push(foundation.after(WORKER_POLL_MS, resolve), signal && onAbort(signal, resolve));
+    });
+    for (const end of ends) end?.();
+  }
+  throwIfAborted(signal);
+}
+
+/**
+ * The request goes through the outbox, so that it gets a receipt and the session covers it.
+ * @param onLate called if the servers accept the request after the signal has ended the wait
+ */
 export async function askToJoin(
   parts: SpaceParts,
   { space, secret }: Link,
   signal: AbortSignal | undefined,
+  onLate: () => Promise<unknown>,
 ): Promise<void> {
   const { foundation, local } = parts;
   const key = space + JOIN;
   let outcome = { type: "stored" } as Outcome;
-  await write(parts, [[key, secret]], { onOutcome: (next) => (outcome = next) });
-  await sync(parts, signal, () => outcome.type !== "stored" || needsRoom(parts, space));
+  let isAbandoned = false;
+  const finishLate = (): Promise<unknown> =>
+    outcome.type === "confirmed" ? onLate() : discardRejected(parts, key);
+  const onOutcome = (next: Outcome): void => {
+    outcome = next;
+    if (isAbandoned) queueMicrotask(() => void finishLate().catch(failureOf));
+  };
+  await write(parts, [[key, secret]], { onOutcome });
+  try {
+    await sync(parts, signal, () => outcome.type !== "stored" || needsRoom(parts, space));
+  } catch (error) {
+    if (!signal?.aborted) throw error;
+    isAbandoned = outcome.type === "stored";
+    if (isAbandoned) {
+      // This fails for a request that a server may have applied.
+      for (const { id } of foundation.unconfirmed(key)) local.discard(id).catch(failureOf);
+      throw error;
+    }
+  }
   const waiting = outcome.type === "stored" ? foundation.unconfirmed(key) : [];
   // The servers may accept one before it is discarded.
   for (const { id } of waiting) await local.discard(id).catch(failureOf);
-  for (const rejected of await local.rejected())
-    if (rejected.key === key) await local.discard(rejected.id);
+  await discardRejected(parts, key);
   if (outcome.type === "confirmed") return;
   if (waiting.length > 0) {
     const hint = "Delete some of the user's data, and open the link again.";
@@ -69,6 +121,11 @@ export async function askToJoin(
   const isOwner = foundation.user === spaceKeyOf(space)?.owner;
   if (isOwner && outcome.error.code === "VC_BAD_REQUEST") return;
   throw new NotAllowedError(`Cannot join: ${outcome.error.message}`, { detail: "no-permission" });
+}
+
+async function discardRejected({ local }: SpaceParts, key: string): Promise<void> {
+  for (const rejected of await local.rejected())
+    if (rejected.key === key) await local.discard(rejected.id);
 }
 
 /**

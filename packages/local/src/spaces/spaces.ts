@@ -12,7 +12,7 @@ import { checkOptions } from "../check-options.js";
 import { failureOf, foundationOf, PREFIXES_MAX, type Write } from "../foundation/index.js";
 import type { OffSpace, Space, Spaces, SpacesOptions } from "./api.js";
 import { Followed, unfollowMembership } from "./followed.js";
-import { askToJoin, isListLoading, listArrived, sync, userOf } from "./join.js";
+import { askToJoin, isListLoading, listArrived, sync, userOf, workerAnswered } from "./join.js";
 import { parseLink, randomHex } from "./link.js";
 import { labelKey, SpaceList } from "./list.js";
 import { type SpaceParts, write } from "./parts.js";
@@ -111,7 +111,8 @@ class UserSpaces implements Spaces {
     const isCreator = (await userOf(this.#parts, signal)) === spaceKeyOf(space)?.owner;
     const known = this.#followed.get(space)?.now;
     if (known?.role === "owner" && known.state === "current") return known;
-    await askToJoin(this.#parts, { space, secret }, signal);
+    await workerAnswered(this.#parts, space, signal);
+    await askToJoin(this.#parts, { space, secret }, signal, () => this.#add(space));
     const joined = await this.#add(space);
     if (!isCreator) return joined;
     // Until the members have arrived, a creator who has stepped down would look like the owner.

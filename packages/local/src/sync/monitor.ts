@@ -2,6 +2,7 @@
  * Derives the status and the events from the state, so that every tab has them, whichever tab
  * syncs.
  */
+import { type Partitioning, partOfKey, partOfPrefix } from "@vclock/protocol/internal";
 import { isEqual } from "@vclock/sdk/internal";
 import type { LocalEvent, LocalStatus } from "../api.js";
 import type { Pair } from "../device/key-order.js";
@@ -40,6 +41,18 @@ export class Monitor {
 
   get hasOlderServer(): boolean {
     return this.#syncStatus.hasOlderServer === true;
+  }
+
+  get parts(): Partitioning | undefined {
+    return this.#syncStatus.parts;
+  }
+
+  /** Whether a key is in the same part as an unreachable prefix, as the files of a space are. */
+  isUnreachable(key: string): boolean {
+    const { parts, unreachable } = this.#syncStatus;
+    if (parts === undefined || unreachable === undefined) return false;
+    const part = partOfKey(key, parts);
+    return unreachable.some((prefix) => partOfPrefix(prefix, parts) === part);
   }
 
   get tabWork(): TabWork {

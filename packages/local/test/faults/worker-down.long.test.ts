@@ -9,8 +9,8 @@ import { freePorts, LOOPBACK } from "@vclock/toolkit/ports";
 import { serverCommand, ServerProcess } from "@vclock/toolkit/server-process";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { z } from "zod";
-import { openFiles } from "../../src/files.js";
-import { type Local, type LocalOptions, memoryStorage } from "../../src/index.js";
+import { type FileState, openFiles } from "../../src/files.js";
+import { type Local, memoryStorage } from "../../src/index.js";
 import { openPresence } from "../../src/presence.js";
 import { collection, followRecords } from "../../src/records.js";
 import type { Space } from "../../src/spaces.js";
@@ -62,7 +62,8 @@ async function startTeams() {
     startLast: () => start(2),
     backend: await clientOf(near, BACKEND),
     issuer,
-    person: (name: string, more?: Partial<LocalOptions>) => personOf(name, issuer, near, more),
+    person: (name: string, more?: Parameters<typeof personOf>[3]) =>
+      personOf(name, issuer, near, more),
   };
 }
 
@@ -153,6 +154,11 @@ describe.skipIf(natsVersion === undefined)(`a worker${skipped}`, { timeout: 180_
     await shows(ann.local, news, "again");
     await waitsFor(ann, red.prefix);
     expect(await ann.local.get(gone)).toBe("tea");
+
+    // After a reload, the edit is not even sent until the worker has answered.
+    await ann.local.close();
+    ann = await site.person(annName, { storage });
+    await eventually(() => expect(ann.local.status.error?.detail).toBe("part-unavailable"));
 
     const bytesBefore = ann.link.bytes.toClient;
     if (how === "stopped") await site.startLast();
@@ -248,5 +254,70 @@ describe.skipIf(natsVersion === undefined)(`a worker${skipped}`, { timeout: 180_
     await ann.local.update(`${blue.prefix}members/${bob.local.status.user}`, "none");
     await bob.until(blue, { state: "denied" });
     expect(bob.find(red)?.state).toBe("current");
+  });
+
+  it("that is frozen holds up only its own files", async () => {
+    const site = await startTeams();
+    const name = userIn(NEAR, "ann");
+    const ann = await site.person(name);
+    const [red, blue] = [await spaceIn(DOWN, ann), await spaceIn(OTHER, ann)];
+    const photo = new Blob([new Uint8Array(300_000)]);
+    const save = ({ local }: Person, space: Space) =>
+      openFiles(local).save(space.filesPrefix, photo);
+    const ofRed = await Promise.all([1, 2, 3, 4].map(() => save(ann, red)));
+    const ofBlue = await save(ann, blue);
+    await Promise.all([openFiles(ann.local).synced(), ann.sync()]);
+    await ann.local.close();
+    await site.last.pause();
+
+    const tablet = await site.person(name, { timeoutMs: 2_000 });
+    const files = openFiles(tablet.local);
+    await waitsFor(tablet, red.prefix);
+    const waiting = await save(tablet, red);
+    await save(tablet, blue);
+    await eventually(() => expect(files.pending).toMatchObject([{ file: waiting }]));
+
+    // No request is made for these, so they cannot fill the slots of downloads.
+    const states = new Map<string, FileState>();
+    for (const file of ofRed) files.watch(file, (state) => states.set(file.key, state));
+    expect(await files.get(ofBlue)).toMatchObject({ type: "ready" });
+    const failure = { error: { detail: "part-unavailable" } };
+    const missing = { type: "missing", ...failure };
+    expect([...states.values()]).toMatchObject(ofRed.map(() => missing));
+
+    // A device that follows neither space learns of the worker only from the failed upload.
+    const phone = await site.person(name, { timeoutMs: 1_000, sync: "opened" });
+    await phone.sync();
+    const failing = await save(phone, red);
+    await save(phone, blue);
+    await eventually(() =>
+      expect(openFiles(phone.local).pending).toMatchObject([{ file: failing, ...failure }]),
+    );
+
+    site.last.resume();
+    await files.synced();
+    const types = () => [...states.values()].map(({ type }) => type);
+    await eventually(() => expect(types()).toEqual(ofRed.map(() => "ready")));
+  });
+
+  it("that is frozen leaves nothing of an aborted join, and lets another one wait", async () => {
+    const site = await startTeams();
+    const ann = await site.person(userIn(NEAR, "ann"));
+    const name = userIn(NEAR, "bob");
+    const bob = await site.person(name, { timeoutMs: 1_000 });
+    const red = await spaceIn(DOWN, ann);
+    const link = await invite(ann, red);
+    await bob.sync();
+    await site.last.pause();
+    const aborted = bob.spaces.join(link, { signal: AbortSignal.timeout(2_500) });
+    await expect(aborted).rejects.toMatchObject({ code: "VC_ABORTED" });
+    expect(await bob.local.pending()).toEqual([]);
+
+    const joining = bob.spaces.join(link);
+    await bob.local.update(`users/${name}/note`, "tea");
+    await bob.sync();
+    site.last.resume();
+    await joining;
+    await bob.until(red, { role: "writer", state: "current" });
   });
 });

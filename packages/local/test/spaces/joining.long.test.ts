@@ -78,6 +78,46 @@ it("a device that was denied asks again at once when the user joins on another",
   await eventually(() => expect(retry).toHaveBeenCalled());
 });
 
+describe("an aborted join", () => {
+  async function invited() {
+    const issuer = await startIssuer();
+    const { ports } = await startCluster(1, { accessFile: issuer.accessFile });
+    const ann = await personOf("ann", issuer, ports);
+    const bob = await personOf("bob", issuer, ports);
+    const space = await ann.spaces.create();
+    const link = await space.invite({ role: "writer" });
+    await Promise.all([ann.sync(), bob.sync()]);
+    const abortJoin = async (): Promise<void> => {
+      const wait = new AbortController();
+      const joining = bob.spaces.join(link, { signal: wait.signal });
+      const key = `${space.prefix}join`;
+      await eventually(async () =>
+        expect(await bob.local.pending()).toContainEqual(expect.objectContaining({ key })),
+      );
+      wait.abort();
+      await expect(joining).rejects.toMatchObject({ code: "VC_ABORTED" });
+    };
+    bob.link.set("hold");
+    return { bob, space, abortJoin };
+  }
+
+  it("leaves the outbox if it was not sent", async () => {
+    const { bob, abortJoin } = await invited();
+    await bob.local.update("users/bob/note", "tea");
+    await abortJoin();
+    await eventually(async () =>
+      expect(await bob.local.pending()).toMatchObject([{ key: "users/bob/note" }]),
+    );
+  });
+
+  it("puts the space into the list if the servers still accept it", async () => {
+    const { bob, space, abortJoin } = await invited();
+    await abortJoin();
+    await bob.sync();
+    await bob.until(space, { role: "writer", state: "current" });
+  });
+});
+
 describe("with an edit that waits for room in the quota", () => {
   async function waiting(storedBytes: number) {
     const issuer = await startIssuer({ storageBytes: 30_000 });

@@ -4,7 +4,7 @@
  * @see SPEC.md D-15
  */
 import { ProtocolError } from "@vclock/protocol";
-import { isFinal } from "../failure.js";
+import { isFinal, needsOtherWorker } from "../failure.js";
 import type { Connection } from "../network/connection.js";
 import { type Connector, OTHER_USER, SIGNED_OUT } from "../network/connector.js";
 import { Backoff, type Core } from "../network/core.js";
@@ -236,6 +236,8 @@ export class RequestQueue {
     if (failure.detail === "no-permission")
       return this.#deny(waiting, this.#connector.maySignIn ? SIGNED_OUT : failure);
     if (failure.detail === "quota" || isFinal(failure)) return this.#settle(waiting, { failure });
+    // The other requests may not need that worker. The connector decides when to leave (D-21).
+    if (needsOtherWorker(failure)) return this.#settle(waiting, { failure });
     const { servers } = this.#core.config;
     if (connection !== this.#failedOn) this.#backoff.fail(servers);
     this.#failedOn = connection;

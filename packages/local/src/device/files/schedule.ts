@@ -4,6 +4,7 @@
  *
  * @see SPEC.md D-16
  */
+import { needsOtherWorker } from "../failure.js";
 import type { FileJob } from "../meta.js";
 import type { Failure } from "../state.js";
 import { SMALL_BYTES } from "./overlap.js";
@@ -17,6 +18,8 @@ const QUOTA_FACTOR = 10;
 const QUOTA_IDLE_FACTOR = 10;
 /** The time of an attempt can include a suspend. */
 const QUOTA_IDLE_MS_MAX = 3_600_000;
+/** An attempt without its worker lasts a whole timeout, so other files need time in between. */
+const WORKER_PAUSE_MS_MIN = 10_000;
 /** No user waits for a sweep. */
 const SWEEP_FACTOR = 100;
 
@@ -27,7 +30,7 @@ export interface Effort {
   readonly tookMs: number;
 }
 
-type Reason = "servers" | "user" | "quota" | "sweep";
+type Reason = "servers" | "user" | "worker" | "quota" | "sweep";
 
 export class Schedule {
   /** Whether the last task has failed, and none has made progress since. */
@@ -36,6 +39,8 @@ export class Schedule {
   readonly #pauses = new Map<Reason, { readonly failures: number; readonly untilMs: number }>();
   /** The keys of the files whose user was not signed in. */
   readonly #withoutUser = new Set<string>();
+  /** The keys of the files whose worker did not answer. */
+  readonly #withoutWorker = new Set<string>();
   /** The size of the smallest file that has not fitted the quota during this pause. */
   #refusedBytes = Infinity;
 
@@ -47,6 +52,7 @@ export class Schedule {
     const { key, size } = task.job.file;
     const reasons: Reason[] = ["servers"];
     if (this.#withoutUser.has(key)) reasons.push("user");
+    if (this.#withoutWorker.has(key)) reasons.push("worker");
     if (task.type === "sweep") reasons.push("sweep");
     if (task.type === "upload" && isAtQuota(task.job) && size >= this.#refusedBytes)
       reasons.push("quota");
@@ -57,6 +63,7 @@ export class Schedule {
   retry(): void {
     this.#pauses.delete("servers");
     this.#pauses.delete("user");
+    this.#pauses.delete("worker");
   }
 
   /** The user may have more room. */
@@ -66,6 +73,7 @@ export class Schedule {
 
   ended(task: FileTask, result: TaskResult, effort: Effort, nowMs: number): void {
     this.isFailing = result.type === "error";
+    this.#withoutWorker.delete(task.job.file.key);
     if (effort.chunks > 0 || result.type === "done") this.#pauses.delete("servers");
     if (result.type === "error") return this.#failed(task, result.failure, effort, nowMs);
     if (task.type === "sweep") this.#pauses.delete("sweep");
@@ -88,6 +96,9 @@ export class Schedule {
     } else if (detail === "other-user" || detail === "not-signed-in") {
       if (this.#pause("user", 1, nowMs)) this.#withoutUser.clear();
       this.#withoutUser.add(job.file.key);
+    } else if (needsOtherWorker(failure)) {
+      this.#pause("worker", 1, nowMs, WORKER_PAUSE_MS_MIN);
+      this.#withoutWorker.add(job.file.key);
     } else if (detail === "quota" && type === "upload") {
       // The chunks of a larger upload may have taken its room. Its next attempt runs alone.
       if (job.file.size <= SMALL_BYTES && !isAtQuota(job)) return;

@@ -98,13 +98,14 @@ export class Machine {
     const { isOnline: online, progress } = this.#puller;
     const parts = [this.#connector, this.#puller, this.#pusher, this.#waits, this.#access];
     const error = this.#core.storeError ?? parts.find((part) => part.error)?.error;
-    const { hasOlderServer } = this.#connector;
+    const { hasOlderServer, parts: partitioning } = this.#connector;
     const { unreachable } = this.#reach;
     return {
       online,
       error,
       progress,
       ...(unreachable.length > 0 && { unreachable: [...unreachable].sort() }),
+      ...(partitioning && { parts: partitioning }),
       ...(hasOlderServer && { hasOlderServer }),
     };
   }

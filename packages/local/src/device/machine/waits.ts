@@ -5,7 +5,7 @@
  * @see SPEC.md D-11
  */
 import { isWithin } from "@vclock/protocol/internal";
-import { needsOtherWorker } from "../failure.js";
+import { needsOtherWorker, WORKER_DOWN } from "../failure.js";
 import { listActivePrefixes } from "../meta.js";
 import { explainSetAside } from "../prefixes.js";
 import { type Failure, StateChanges } from "../state.js";
@@ -90,7 +90,9 @@ export class Waits {
     // The cut must cover only what came before the call, so the read does not wait for the outbox.
     const all = [this.#ofOutbox ?? [], hasPulls ? [...this.#ofApp.values()] : []].flat();
     const due = all.filter(({ ticket }) => ticket === undefined);
-    if (due.length === 0) this.error = undefined;
+    // No push fails while the outbox is held back, so this is all that tells the app why.
+    const awaitsWorker = !this.allowsPush && this.#reach.unreachable.length > 0 && isChecked;
+    if (due.length === 0) this.error = awaitsWorker ? WORKER_DOWN : undefined;
     else if (!this.#isBusy && this.#backoff.isOver) this.#ask(due);
   }
 

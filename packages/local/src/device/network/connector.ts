@@ -4,7 +4,7 @@
  * @see SPEC.md D-12, D-15
  */
 import type { ServerHello } from "@vclock/protocol";
-import { supports } from "@vclock/protocol/internal";
+import { type Partitioning, supports } from "@vclock/protocol/internal";
 import { needsOtherWorker } from "../failure.js";
 import { subjectOf } from "../owner.js";
 import type { Failure } from "../state.js";
@@ -114,6 +114,10 @@ export class Connector {
   /** Whether the server is from before profiles and step-downs. Streams came with these. */
   get hasOlderServer(): boolean {
     return this.#connection?.hasStreams === false;
+  }
+
+  get parts(): Partitioning | undefined {
+    return this.#connection?.parts;
   }
 
   /** Whether a denial means that the user lacks the permission, and not just a token. */

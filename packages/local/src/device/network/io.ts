@@ -1,5 +1,6 @@
 /** What the machine that syncs a device takes, and what it asks its caller to do. */
 import type { ServerHello } from "@vclock/protocol";
+import type { Partitioning } from "@vclock/protocol/internal";
 import type { StateChanges, Failure } from "../state.js";
 
 export interface MachineConfig {
@@ -102,6 +103,8 @@ export interface SyncStatus {
   readonly progress: Progress | undefined;
   /** The prefixes that need a worker which does not answer, if there are any. */
   readonly unreachable?: readonly string[];
+  /** How the connected server divides the keys. */
+  readonly parts?: Partitioning;
   /** Whether it is connected to a server from before profiles and step-downs. */
   readonly hasOlderServer?: true;
 }
