@@ -9,6 +9,7 @@ import { freePorts, LOOPBACK } from "@vclock/toolkit/ports";
 import { serverCommand, ServerProcess } from "@vclock/toolkit/server-process";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { z } from "zod";
+import { WORKER_DOWN } from "../../src/device/failure.js";
 import { type FileState, openFiles } from "../../src/files.js";
 import { type Local, memoryStorage } from "../../src/index.js";
 import { openPresence } from "../../src/presence.js";
@@ -281,8 +282,7 @@ describe.skipIf(natsVersion === undefined)(`a worker${skipped}`, { timeout: 180_
     const states = new Map<string, FileState>();
     for (const file of ofRed) files.watch(file, (state) => states.set(file.key, state));
     expect(await files.get(ofBlue)).toMatchObject({ type: "ready" });
-    const failure = { error: { detail: "part-unavailable" } };
-    const missing = { type: "missing", ...failure };
+    const missing = { type: "missing", error: WORKER_DOWN };
     expect([...states.values()]).toMatchObject(ofRed.map(() => missing));
 
     // A device that follows neither space learns of the worker only from the failed upload.
@@ -291,7 +291,9 @@ describe.skipIf(natsVersion === undefined)(`a worker${skipped}`, { timeout: 180_
     const failing = await save(phone, red);
     await save(phone, blue);
     await eventually(() =>
-      expect(openFiles(phone.local).pending).toMatchObject([{ file: failing, ...failure }]),
+      expect(openFiles(phone.local).pending).toMatchObject([
+        { file: failing, error: { detail: "part-unavailable" } },
+      ]),
     );
 
     site.last.resume();
