@@ -25,7 +25,7 @@ function withoutReceipts({ puts }: Batch): Batch {
 
 it("finds the canary of S-16: the receipts stay behind", { timeout: 1_200_000 }, () =>
   expectCanary({
-    first: 7,
+    first: 8,
     check: "reset|applied twice|returned|false conflict",
     withCanary: (seed) => simulate(seed, withoutReceipts),
     without: (seed) => simulate(seed),
