@@ -128,7 +128,7 @@ export default class SiteMove extends VcCommand {
     const what = `${servers} will refuse all clients from now on.`;
     if (!this.canAsk)
       throw new UsageError(
-        `The cluster can move, but ${what} Nothing was changed yet.`,
+        `The cluster can move, but ${what} This command has changed nothing.`,
         "To go on, add --yes.",
       );
     await this.confirmChange(`${what} Move into site ${flags.site}?`);
@@ -157,7 +157,8 @@ export default class SiteMove extends VcCommand {
 /** Says how to continue after the cluster has begun to close. */
 function unfinished(error: unknown): RequestFailedError {
   const { code, exitCode, message, hint } = toCliError(error);
-  return new RequestFailedError(code, exitCode, sentence(message), [hint, UNFINISHED], {
-    cause: error,
-  });
+  // A proxy may have cut the copy short, which is no bug.
+  const isBadCopy = (error as { code?: unknown }).code === "VC_STORE_COPY";
+  const hints = isBadCopy ? UNFINISHED : [hint, UNFINISHED];
+  return new RequestFailedError(code, exitCode, sentence(message), hints, { cause: error });
 }
