@@ -15,6 +15,8 @@ const GROUPS: Readonly<Record<string, readonly string[]>> = {
   DATA: ["spaces", "backup", "verify", "restore", "recover", "export", "import"],
 };
 
+const INTRODUCTION = "vc is the command line of vclock, a key-value store that keeps conflicts.";
+
 const FIRST_STEPS: readonly Row[] = [
   ["vc serve", "Start here: run three servers on this machine."],
   ["vc help NAME", "Show a command's flags and examples, or a topic."],
@@ -55,8 +57,7 @@ export default class VcHelp extends Help {
     const rowOf = (name: string): Row => rows.get(name) as Row;
     const topics = TOPICS.map(({ name, summary }): Row => [name, summary]);
     this.print(
-      "vc is the command line of vclock, a key-value store that keeps conflicts.",
-      this.table("USAGE", FIRST_STEPS),
+      this.table(INTRODUCTION, FIRST_STEPS),
       ...Object.entries(groups).map(([heading, names]) => this.table(heading, names.map(rowOf))),
       this.table("TOPICS", topics),
     );

@@ -16,10 +16,8 @@ export default class SiteInit extends VcCommand {
   static override examples = examples({
     "Create a site on the NATS server of this machine":
       "vc site init --nats nats://localhost:4222 --site eu",
-    "Keep the private keys of each user of an app in one part":
-      "vc site init --nats nats://localhost:4222 --site eu --pattern 'users/*/'",
-    "Store each update on three NATS servers":
-      "vc site init --nats nats://a.example,nats://b.example,nats://c.example --site eu --replicas 3",
+    "For an app: three copies of each update, and one part for each user's keys":
+      "vc site init --nats nats://a.example,nats://b.example,nats://c.example --site eu --replicas 3 --pattern 'users/*/'",
     "Replicate the site us to the site eu":
       "vc site init --nats nats://localhost:4222 --site eu --copy us",
   });
