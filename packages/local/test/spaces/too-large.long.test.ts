@@ -16,8 +16,10 @@ it("the members of a space that is too large can be managed, and synced() tries 
 
   const ann = await personOf("ann", issuer, ports);
   const bob = await personOf("bob", issuer, ports);
-  await eventually(() => expect(ann.now(space).state).toBe("too-large"));
-  await bob.until(space, { state: "too-large", role: "writer" });
+  // Each device downloads 128 MiB first.
+  for (const { find } of [ann, bob])
+    await expect.poll(() => find(space)?.state, { timeout: 120_000 }).toBe("too-large");
+  await bob.until(space, { role: "writer" });
   await eventually(() => expect(ann.now(space).members.get("app:bob")).toBe("writer"));
   const [invitation] = await ann.now(space).invitations();
   await ann.now(space).withdraw(invitation?.id ?? "");
