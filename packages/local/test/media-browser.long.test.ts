@@ -130,7 +130,8 @@ describe.skipIf(chromiumPath === undefined)(`on plain http${skipped}`, { timeout
     const refs =
       await first.run(`const save = () => openFiles(local).save("a+files/", photo(${MIB / 4}));
       return Promise.all(Array.from({ length: 50 }, save));`);
-    expect((await memoryBytes()) - before).toBeLessThan(4 * MIB);
+    // The page runs on between the collection and the reading, so a reading can include garbage.
+    await expect.poll(memoryBytes, { timeout: 30_000 }).toBeLessThan(before + 4 * MIB);
     await second.until("openFiles(local).pending.length", 50);
     expect(await second.run("return local.destroy().catch(({ detail }) => detail);")).toBe(
       "changes-pending",
