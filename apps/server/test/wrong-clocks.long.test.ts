@@ -161,7 +161,9 @@ describe.skipIf(!hasNats)(`a site${skipped}`, () => {
     const wrong = await wrongWorker(site, { nats }, YEAR_MS);
     await put(wrong, "brief", "ttlMs=1000");
     await waitFor("the delete", async () => !(await has(wrong, "brief")));
-    expect([await has(wrong, "month"), await has(w1, "month")]).toEqual([true, true]);
+    // It hides the value for as long as the replies of the others are late.
+    await waitFor("the other clocks", () => has(wrong, "month"), 30_000);
+    expect(await has(w1, "month")).toBe(true);
   });
 
   it.each([YEAR_MS, -YEAR_MS])("ignores one worker of two that is %i ms ahead", async (ms) => {

@@ -19,6 +19,8 @@ import { contextOf } from "../requests/stored.js";
 const NOTHING = { amount: 0, id: undefined, settled: undefined };
 
 export class MemberExpiries implements ExpiryRules {
+  /** No vote decides it: it is the time of the slowest member. */
+  readonly isTimeConfirmed = true;
   readonly #core: Core;
   readonly #members: Members;
   readonly #confirmation: Confirmation;

@@ -28,6 +28,8 @@ const LOOKED_MAX = 1_024;
 export interface ExpiryRules {
   /** Whether this server may issue deletes now. */
   readonly isReady: boolean;
+  /** Whether the time by which values expire is certain enough to delete them for good. */
+  readonly isTimeConfirmed: boolean;
   /**
    * For how long all values of this server's node have got their expiry times from a clock that has
    * not jumped.
@@ -193,7 +195,8 @@ export class Expiries {
       return false;
     }
     if (expiry.ttlMs > awayMs) return false;
-    if (atMs > slowestWallMs(this.#core) && !this.#hasLasted(dot, expiry.ttlMs)) return false;
+    const isOver = this.#rules.isTimeConfirmed && atMs <= slowestWallMs(this.#core);
+    if (!isOver && !this.#hasLasted(dot, expiry.ttlMs)) return false;
     const parts = partsOf(container);
     const isCounter = parts.some((part) => part.version === version);
     if (isCounter && expiryOfParts(parts) === undefined) {

@@ -5,6 +5,7 @@ import { additionOf, updateOf } from "../../test/support/changes.js";
 import { Sites } from "../../test/support/sites.js";
 
 const TTL_MS = 30_000;
+const YEAR_MS = 365 * 24 * 3_600_000;
 
 function started(): Sites {
   const sites = new Sites({ eu: ["e1", "e2"], us: ["u1"] });
@@ -108,7 +109,6 @@ describe("a value that expires", () => {
 });
 
 describe("workers that cannot tell whether a clock is a year ahead", () => {
-  const YEAR_MS = 365 * 24 * 3_600_000;
   const AHEAD = { type: "epoch", epochMs: YEAR_MS, leadMs: YEAR_MS } as const;
 
   it("delete a value when they have had it for its TTL", () => {
@@ -128,6 +128,32 @@ describe("workers that cannot tell whether a clock is a year ahead", () => {
     sites.ask("e2", updateOf("k", "a", { ttlMs: TTL_MS }), "writeReply");
     live(sites, TTL_MS - 1_000);
     expect(sites.values("e1", "k")).toEqual(["a"]);
+  });
+});
+
+describe.for(["starts with", "leaps to"])("a worker that %s a time a year ahead", (how) => {
+  function ahead(): Sites {
+    const sites = started();
+    sites.ask("e2", updateOf("k", "a", { ttlMs: YEAR_MS / 12 }), "writeReply");
+    if (how === "leaps to") sites.step("e1", { type: "epoch", epochMs: 0 });
+    live(sites, 60_000);
+    sites.step("e1", { type: "epoch", epochMs: YEAR_MS });
+    live(sites, 11_000);
+    return sites;
+  }
+
+  it("deletes nothing if the third round of replies outvotes that time", () => {
+    const sites = ahead();
+    sites.step("e1", { type: "epoch", epochMs: YEAR_MS, leadMs: YEAR_MS });
+    live(sites, 60_000);
+    for (const name of ["e1", "e2"]) expect(sites.values(name, "k")).toEqual(["a"]);
+  });
+
+  it("deletes what has expired if that time holds, although each measurement differs", () => {
+    const sites = ahead();
+    sites.step("e1", { type: "epoch", epochMs: YEAR_MS + 400 });
+    live(sites, 6_000);
+    expect(expired(sites, "eu")).toBe(1);
   });
 });
 

@@ -12,6 +12,7 @@ import { type Dot, formatDot, type NodeId } from "@vclock/clock";
 import type { ExpiryRules } from "../requests/expiries.js";
 import { contextOf } from "../requests/stored.js";
 import { afterOperation } from "../state/container.js";
+import { slowestWallMs } from "../state/core.js";
 import { NOTICE } from "./apply-entry.js";
 import type { SiteCore } from "./core.js";
 import type { Logs } from "./logs.js";
@@ -23,6 +24,10 @@ import type { SiteWrites } from "./writes/writes.js";
  * arrive.
  */
 const HEAD_START_MS = 10_000;
+/** A smaller step of the time by which values expire can be an error of measurement. */
+const LEAP_MS = 2_000;
+/** Enough to ask the other workers for their clocks three times. */
+const CONFIRM_MS = 15_000;
 
 export class SiteExpiries implements ExpiryRules {
   readonly isReady = true;
@@ -31,6 +36,9 @@ export class SiteExpiries implements ExpiryRules {
   #waiting: (() => void) | undefined;
   /** How many deletes and notices are not in the log yet. */
   #pending = 0;
+  /** The time by which values expire, less the monotonic time. */
+  #offsetMs = Number.NEGATIVE_INFINITY;
+  #confirmedAtMs = Number.NEGATIVE_INFINITY;
   readonly #core: SiteCore;
   readonly #logs: Logs;
   readonly #writes: SiteWrites;
@@ -39,6 +47,21 @@ export class SiteExpiries implements ExpiryRules {
     this.#core = core;
     this.#logs = logs;
     this.#writes = writes;
+  }
+
+  get isTimeConfirmed(): boolean {
+    return this.#core.nowMs >= this.#confirmedAtMs;
+  }
+
+  /**
+   * A worker does not know how many others there are. So its first time, and one that leaps
+   * forward, may come from wrong clocks that merely replied first.
+   */
+  onWallClock(): void {
+    const { nowMs } = this.#core;
+    const offsetMs = slowestWallMs(this.#core) - nowMs;
+    if (offsetMs > this.#offsetMs + LEAP_MS) this.#confirmedAtMs = nowMs + CONFIRM_MS;
+    this.#offsetMs = offsetMs;
   }
 
   awayMs(node: NodeId, sinceMs: number): number {

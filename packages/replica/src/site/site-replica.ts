@@ -57,6 +57,7 @@ export class SiteReplica {
   readonly #writes: SiteWrites;
   readonly #logs: Logs;
   readonly #requests: SiteRequests;
+  readonly #expiryRules: SiteExpiries;
   readonly #expiries: Expiries;
   readonly #deleteCollector: DeleteCollector;
   readonly #fullDisk: FullDisk;
@@ -94,8 +95,8 @@ export class SiteReplica {
     this.#logs = logs;
     const status = (): ServerStatus => this.status(core.nowMs);
     this.#requests = new SiteRequests({ core, parts, table, writes, logs, status });
-    const rules = new SiteExpiries(core, logs, writes);
-    this.#expiries = new Expiries(core, rules, this.#requests.hasFollowers);
+    this.#expiryRules = new SiteExpiries(core, logs, writes);
+    this.#expiries = new Expiries(core, this.#expiryRules, this.#requests.hasFollowers);
     this.#deleteCollector = new DeleteCollector(core, members);
     this.#writtenClock = core.state.durable.clock;
   }
@@ -213,7 +214,10 @@ export class SiteReplica {
       this.#logs.rolledBack();
       this.#writes.rolledBack();
     },
-    epoch: (input) => setWallClock(this.#core, input),
+    epoch: (input) => {
+      setWallClock(this.#core, input);
+      this.#expiryRules.onWallClock();
+    },
     tick: () => {},
   };
 
