@@ -3,10 +3,10 @@
  * expire. Each is compared with a plain computation that uses no cache. `SEED=7` runs one seed, and
  * `VC_QUERY_SEEDS=100` more of them.
  */
-import { isDeepStrictEqual } from "node:util";
 import { expect, test } from "vitest";
 import { z } from "zod";
 import { foundationOf } from "../../src/foundation/index.js";
+import type { Local } from "../../src/index.js";
 import { collection, type RecordQuery } from "../../src/records.js";
 import type { Records } from "../../src/records/collection.js";
 import { type AnyRecord, decode } from "../../src/records/model/decode.js";
@@ -50,6 +50,13 @@ async function compute({ table }: Records, query: Query): Promise<object[]> {
   const start = query.after === undefined ? query.startAfter : { id: query.after };
   const later = records.filter((each) => where(each) && (!start || compare(each, start) > 0));
   return comparable(later.sort(compare).slice(0, query.limit));
+}
+
+async function nextExpiryMs(local: Local): Promise<number> {
+  const nowMs = Date.now();
+  const { reads } = await foundationOf(local).page({ prefix: PREFIX }, Infinity);
+  const versions = reads.flatMap((read) => read.versions);
+  return nowMs + Math.min(...versions.map(({ ttlMs }) => ttlMs ?? Infinity));
 }
 
 test.each(seeds)(
@@ -106,14 +113,13 @@ test.each(seeds)(
     let steps = 0;
     foundationOf(ann.local).watch(PREFIX, () => steps++);
     const checkList = async (query: Query): Promise<void> => {
-      // No waiting here: a list is right at once, unless the copy has changed while it ran.
+      // No waiting here: a list is right at once, unless a value changes or expires while it runs.
       const stepsBefore = steps;
-      const before = await compute(records(), query);
+      const validUntilMs = await nextExpiryMs(ann.local);
+      const expected = await compute(records(), query);
       const listed = comparable(await all(records().list(query)));
-      if (isDeepStrictEqual(listed, before)) return;
-      const hasExpired = !isDeepStrictEqual(before, await compute(records(), query));
-      if (!hasExpired && steps === stepsBefore)
-        expect(listed, JSON.stringify(query)).toEqual(before);
+      if (steps === stepsBefore && Date.now() < validUntilMs)
+        expect(listed, JSON.stringify(query)).toEqual(expected);
     };
 
     for (let round = 0; round < 40; round++) {
