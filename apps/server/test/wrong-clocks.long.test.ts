@@ -18,6 +18,8 @@ import { waitFor } from "./support/wait-for.js";
 const HOUR_MS = 3_600_000;
 const YEAR_MS = 365 * 24 * HOUR_MS;
 const NIGHT_MS = 8 * HOUR_MS;
+/** Outlasts the 15 seconds in which a new worker deletes nothing by the wall clock. */
+const BRIEF = "ttlMs=17000";
 
 /** Moves the wall clock of this process, but not its monotonic clock. */
 function jump(ms: number): void {
@@ -38,7 +40,7 @@ async function has(server: RunningServer, key: string): Promise<boolean> {
 /** Waits until a new value with a short TTL is deleted, and with it all that count as expired. */
 async function expireOne(server: RunningServer): Promise<void> {
   const { keys } = server.status();
-  await put(server, "brief", "ttlMs=1000");
+  await put(server, "brief", BRIEF);
   await waitFor("the delete", () => server.status().keys <= keys);
 }
 
@@ -159,11 +161,9 @@ describe.skipIf(!hasNats)(`a site${skipped}`, () => {
     await put(w1, "month", `ttlMs=${30 * 24 * HOUR_MS}`);
     clock.set(YEAR_MS);
     const wrong = await wrongWorker(site, { nats }, YEAR_MS);
-    await put(wrong, "brief", "ttlMs=1000");
+    await put(wrong, "brief", BRIEF);
     await waitFor("the delete", async () => !(await has(wrong, "brief")));
-    // It hides the value for as long as the replies of the others are late.
-    await waitFor("the other clocks", () => has(wrong, "month"), 30_000);
-    expect(await has(w1, "month")).toBe(true);
+    expect([await has(wrong, "month"), await has(w1, "month")]).toEqual([true, true]);
   });
 
   it.each([YEAR_MS, -YEAR_MS])("ignores one worker of two that is %i ms ahead", async (ms) => {

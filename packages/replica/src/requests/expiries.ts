@@ -212,8 +212,8 @@ export class Expiries {
 
   /**
    * Whether a value has lasted its whole TTL, judged without the wall clock's time. Used when only
-   * some clocks say that it has expired: they may have been right when its expiry time was set, and
-   * be fast now.
+   * some clocks say that it has expired, or others may not have replied yet. A clock may have been
+   * right when the expiry time was set, and be fast now.
    */
   #hasLasted({ node, counter }: Dot, ttlMs: number): boolean {
     const ageMs = this.#arrivalsOf(node).ageMs(counter, this.#core.nowMs);
