@@ -17,6 +17,7 @@ export { planEnd, type Repair, type SurvivingCopy } from "./site/trimming/lost-l
 export { removable } from "./site/trimming/removable.js";
 export { lowestLimit } from "./state/format-limit.js";
 export { FORMATS } from "./state/layout/format.js";
+export { Table } from "./state/layout/keyspace.js";
 export { chargeOf } from "./state/usage.js";
 export { type ClockReply, Clocks, LOG_CLOCK } from "./time/clocks.js";
 export type { Question, Reading, WallTime } from "./time/clocks.js";

@@ -18,6 +18,11 @@ export interface Batch {
    * meanwhile, if that is quicker.
    */
   readonly mayBlock?: boolean;
+  /**
+   * The newest format that the store may move to for a better layout. Without it, the store keeps
+   * its layout.
+   */
+  readonly formatLimit?: number | undefined;
 }
 
 /** The keys `k` with `from <= k < to`, in the order of their bytes. */

@@ -7,6 +7,8 @@
  */
 import { closeSync, fstatSync, openSync } from "node:fs";
 
+import { RowKind } from "./environment.js";
+import { isSound } from "./packs/pack.js";
 import {
   PageError,
   PageFlag,
@@ -73,7 +75,7 @@ export function lookAtFile(path: string): FileReport {
  * @param budgetBytes how much of the file to read at most; the upper levels of the tree come first
  */
 export function checkFile(path: string, budgetBytes: number): FileReport {
-  const isOwnRecord = ({ key }: Leaf): boolean => key[0] === 0;
+  const isOwnRecord = ({ key }: Leaf): boolean => key[0] === RowKind.own;
   return withFile(path, (file, meta) => checkTrees(file, meta, budgetBytes, isOwnRecord));
 }
 
@@ -97,7 +99,9 @@ function checkTrees(
   const walk = new Walk(file, meta, Math.floor(budgetBytes / meta.pageBytes));
   const main = walk.tree(meta.main, compareKeys, (leaf, value) => {
     if (!isChecked(leaf)) return;
-    check(unseal(leaf.key.subarray(1), value) !== undefined, "a record of the store is damaged");
+    const key = leaf.key.subarray(1);
+    const isWhole = leaf.key[0] === RowKind.pack ? isSound(key, value) : unseal(key, value);
+    check(Boolean(isWhole), "a record of the store is damaged");
   });
   const freePages: number[] = [];
   const free = walk.tree(meta.free, compareTransactions, (_, value) => {

@@ -20,7 +20,8 @@ export function copied(source: Uint8Array, start: number, end: number): Uint8Arr
   return copy;
 }
 
-function arrayOf(length: number): Uint8Array {
+/** An array of zeros. */
+export function arrayOf(length: number): Uint8Array {
   if (length > SHARED_BYTES_MAX) return new Uint8Array(length);
   if (taken + length > BLOCK_BYTES) {
     block = new ArrayBuffer(BLOCK_BYTES);

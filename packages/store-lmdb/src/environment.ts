@@ -13,9 +13,8 @@ import { openAsClass, type RootDatabaseOptionsWithPath } from "lmdb";
 
 import { copied } from "./copied.js";
 
-/** What this package uses of lmdb's `Database`. Some of it is missing from lmdb's own types. */
-export interface Database {
-  readonly env: { info(): { readonly numReaders: number; readonly lastPageNumber: number } };
+/** The rows of one kind in LMDB: pairs, or packs. */
+export interface Rows {
   get(key: Uint8Array): Uint8Array | undefined;
   getRange(options: {
     start: Uint8Array;
@@ -24,6 +23,11 @@ export interface Database {
   }): Iterable<{ readonly key: Uint8Array; readonly value: Uint8Array }>;
   put(key: Uint8Array, value: Uint8Array): unknown;
   remove(key: Uint8Array): unknown;
+}
+
+/** What this package uses of lmdb's `Database`. Some of it is missing from lmdb's own types. */
+export interface Database extends Rows {
+  readonly env: { info(): { readonly numReaders: number; readonly lastPageNumber: number } };
   batch(operations: () => void): Promise<boolean>;
   transactionSync<T>(operations: () => T): T;
   useReadTransaction(): { done(): void };
@@ -51,11 +55,12 @@ interface DatabaseClass {
 }
 
 /**
- * The store's own two keys, which sort before all others: the marker, and the record of which
- * journal batches LMDB has.
+ * The store's own keys, which sort before all others: the marker, the record of which journal
+ * batches LMDB has, and that of how far the conversion to packs has got.
  */
 export const MARKER_KEY: Uint8Array = Buffer.from("format");
 export const JOURNAL_KEY: Uint8Array = Buffer.from("journal");
+export const CONVERSION_KEY: Uint8Array = Buffer.from("packed");
 
 /** The longest key. LMDB's own limit is slightly higher with pages of 4 KiB. */
 export const KEY_BYTES_MAX = 1900;
@@ -66,19 +71,43 @@ export const LAST_KEY: Uint8Array = new Uint8Array(KEY_BYTES_MAX).fill(0xff);
 /** The end of a range that has every key. */
 export const AFTER_ALL_KEYS: Uint8Array = new Uint8Array(KEY_BYTES_MAX + 1).fill(0xff);
 
-/**
- * A byte goes before each key, so that one tree has room for the store's pairs and for its own
- * records.
- */
+/** A byte goes before each key, so that one tree has room for three kinds of rows. */
+export const RowKind = { own: 0, pair: 1, pack: 2 } as const;
+
+/** Tells the key encoder that a key is that of a pack. */
+class PackKey {
+  constructor(readonly group: Uint8Array) {}
+}
+
 const keyEncoder = {
-  writeKey(key: Uint8Array, target: Uint8Array, start: number): number {
-    target[start] = key === MARKER_KEY || key === JOURNAL_KEY ? 0 : 1;
-    target.set(key, start + 1);
-    return start + 1 + key.length;
+  writeKey(key: Uint8Array | PackKey, target: Uint8Array, start: number): number {
+    const bytes = key instanceof PackKey ? key.group : key;
+    target[start] = kindOf(key);
+    target.set(bytes, start + 1);
+    return start + 1 + bytes.length;
   },
   readKey: (source: Uint8Array, start: number, end: number): Uint8Array =>
     copied(source, start + 1, end),
 };
+
+function kindOf(key: Uint8Array | PackKey): number {
+  if (key instanceof PackKey) return RowKind.pack;
+  const isOwn = key === MARKER_KEY || key === JOURNAL_KEY || key === CONVERSION_KEY;
+  return isOwn ? RowKind.own : RowKind.pair;
+}
+
+/** The packs of a database, by their groups. Its transactions include them. */
+export function packRows(database: Database): Rows {
+  // lmdb hands a key to the encoder as it is.
+  const keyOf = (group: Uint8Array): Uint8Array => new PackKey(group) as unknown as Uint8Array;
+  return {
+    get: (group) => database.get(keyOf(group)),
+    getRange: ({ start, end, exclusiveStart }) =>
+      database.getRange({ start: keyOf(start), end: keyOf(end), exclusiveStart }),
+    put: (group, pack) => database.put(keyOf(group), pack),
+    remove: (group) => database.remove(keyOf(group)),
+  };
+}
 
 /** lmdb's own way to copy a value takes several times as long. */
 const encoder = {

@@ -7,13 +7,17 @@ import {
   type Store,
 } from "@vclock/replica";
 import { FORMAT_MAX, formatOf } from "@vclock/replica/inspect";
+import { FORMATS } from "@vclock/replica/internal";
 
 import { Copying } from "./copy/copying.js";
 import { AFTER_ALL_KEYS, KEY_BYTES_MAX } from "./environment.js";
 import type { Journal } from "./journal/journal.js";
 import type { LostBatch } from "./journal/record.js";
 import { withVersion, writeMarker, type Marker } from "./marker.js";
-import type { FoundPair, Tree } from "./tree.js";
+import { Conversion } from "./packs/conversion.js";
+import { isPackable } from "./packs/groups.js";
+import type { FoundPair, Pair } from "./rows.js";
+import type { Tree } from "./tree.js";
 
 /** A store in a directory. Made by `openLmdbStore`. */
 export class LmdbStore implements Store {
@@ -30,6 +34,8 @@ export class LmdbStore implements Store {
   readonly #copies = new Set<Copying>();
   readonly #keepsFormat1: boolean;
   #marker: Marker;
+  /** Starts with the first batch in format 7, so that only reading a store changes nothing. */
+  #conversion: Conversion | undefined;
   #generation = 0;
   #writing: Promise<void> | undefined;
   #closing: Promise<void> | undefined;
@@ -51,6 +57,11 @@ export class LmdbStore implements Store {
   /** The number that a release must know to open this store. It never falls. */
   get format(): number {
     return this.#marker.version;
+  }
+
+  /** Resolves when the conversion to packs has ended, if one runs. @internal */
+  get converted(): Promise<void> | undefined {
+    return this.#conversion?.ended;
   }
 
   get(key: Uint8Array): Uint8Array | undefined {
@@ -78,10 +89,11 @@ export class LmdbStore implements Store {
     if (this.#writing !== undefined) {
       throw new InvariantError("a store is given one batch at a time");
     }
+    if (this.#tree.failure !== undefined) throw this.#tree.failure;
     for (const [key] of batch.puts) checkKey(key);
     for (const key of batch.deletes) checkKey(key);
     if (batch.puts.length === 0 && batch.deletes.length === 0) return;
-    const format = this.#formatWith(batch.puts);
+    const format = this.#becomesCompact(batch) ? FORMATS.compact : this.#formatWith(batch.puts);
     this.#writing =
       format === this.#marker.version
         ? this.#journal.write(batch)
@@ -89,6 +101,7 @@ export class LmdbStore implements Store {
     try {
       await this.#writing;
       this.#generation++;
+      if (this.#tree.isCompact) this.#conversion ??= new Conversion(this.#tree);
       for (const copy of this.#copies) copy.written(batch);
     } catch (error) {
       if (error instanceof StoreWriteError) for (const copy of this.#copies) copy.fail(error);
@@ -144,12 +157,18 @@ export class LmdbStore implements Store {
     this.#closing ??= (async () => {
       await this.#writing?.catch(() => undefined);
       try {
+        await this.#conversion?.stop();
         await this.#journal.close();
       } finally {
         await this.#tree.close();
       }
     })();
     return this.#closing;
+  }
+
+  /** A store of plain keys keeps its format, because it would gain nothing. */
+  #becomesCompact({ puts, formatLimit = 0 }: Batch): boolean {
+    return !this.#tree.isCompact && formatLimit >= FORMATS.compact && puts.some(isSmallerIfCompact);
   }
 
   /** The format that the store needs once it has these pairs. */
@@ -174,6 +193,7 @@ export class LmdbStore implements Store {
       throw this.#tree.unwritten(error);
     }
     this.#marker = marker;
+    if (format >= FORMATS.compact) this.#tree.useCompactLayout();
   }
 
   #read<T>(read: () => T): T {
@@ -188,6 +208,10 @@ export class LmdbStore implements Store {
       throw new StoreReadError(`${this.directory}: cannot read: ${reason}`, { cause });
     }
   }
+}
+
+function isSmallerIfCompact([key, value]: Pair): boolean {
+  return isPackable(key, value);
 }
 
 function checkKey({ length }: Uint8Array): void {

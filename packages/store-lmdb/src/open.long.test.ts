@@ -182,11 +182,11 @@ describe("openLmdbStore", { timeout: 60_000 }, () => {
 
   it("refuses a newer format, and says which", async () => {
     const directory = madeStore();
-    const newer = { format: "vclock-store-lmdb", version: 7, somethingElse: true };
+    const newer = { format: "vclock-store-lmdb", version: FORMAT_MAX + 1, somethingElse: true };
     writeFileSync(join(directory, "vclock-store.json"), JSON.stringify(newer));
     const error = await errorOf(openLmdbStore({ directory }));
     expect(error).toBeInstanceOf(DirectoryNewerError);
-    expect(error).toMatchObject({ format: 7, formatMax: FORMAT_MAX });
+    expect(error).toMatchObject({ format: FORMAT_MAX + 1, formatMax: FORMAT_MAX });
   });
 
   it.each<[string, (directory: string) => void, RegExp]>([

@@ -3,6 +3,7 @@ import { join, resolve } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 
 import { InvalidConfigError, StoreFullError } from "@vclock/replica";
+import { FORMATS } from "@vclock/replica/internal";
 
 import { checkFile } from "./check-file.js";
 import { Environment, JOURNAL_KEY, MARKER_KEY, type Database } from "./environment.js";
@@ -209,6 +210,7 @@ async function withJournal(
   const room = await Room.of(join(directory, DATA_FILE), mapSizeMax, environment.database());
   try {
     const tree = new Tree({ directory, environment, room, hold });
+    if (marker.version >= FORMATS.compact) tree.useCompactLayout();
     const state = parseState(directory, tree.get(JOURNAL_KEY));
     const journal = await Journal.open({ tree, storeId: marker.id, segmentBytes }, state);
     return LmdbStore.on(tree, journal, marker, keepsFormat1);

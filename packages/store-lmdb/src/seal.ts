@@ -30,11 +30,8 @@ export class Sealer {
     const sealed = this.#sealed;
     const start = sealed.end;
     sealed.set(value, start);
-    let end = start + value.length;
-    const sum = checksum(value, checksum(key));
-    for (let shift = 0; shift < 32; shift += 8) sealed[end++] = sum >>> shift;
     sealed.start = start;
-    sealed.end = end;
+    sealed.end = writeSum(sealed, start + value.length, sealOf(key, value));
     return sealed;
   }
 }
@@ -44,10 +41,20 @@ export function unseal(key: Uint8Array, sealed: Uint8Array): Uint8Array | undefi
   const length = sealed.byteLength - SEAL_BYTES;
   if (length < 0) return undefined;
   const value = new Uint8Array(sealed.buffer, sealed.byteOffset, length);
-  return storedSum(sealed, length) === checksum(value, checksum(key)) ? value : undefined;
+  return storedSum(sealed, length) === sealOf(key, value) ? value : undefined;
 }
 
-function storedSum(sealed: Uint8Array, at: number): number {
+export function sealOf(key: Uint8Array, value: Uint8Array): number {
+  return checksum(value, checksum(key));
+}
+
+/** @returns the next place */
+export function writeSum(target: Uint8Array, at: number, sum: number): number {
+  for (let i = 0; i < SEAL_BYTES; i++) target[at + i] = sum >>> (8 * i);
+  return at + SEAL_BYTES;
+}
+
+export function storedSum(sealed: Uint8Array, at: number): number {
   let sum = 0;
   for (let i = 3; i >= 0; i--) sum = (sum << 8) | (sealed[at + i] as number);
   return sum >>> 0;

@@ -11,27 +11,24 @@ import {
   type Range,
 } from "@vclock/replica";
 
-import { KEY_BYTES_MAX, MARKER_KEY, type Database, type Environment } from "./environment.js";
+import { MARKER_KEY, packRows, type Database, type Environment, type Rows } from "./environment.js";
 import { isDsyncDurable } from "./files.js";
 import type { Hold } from "./hold.js";
+import { soundValue } from "./packs/pack.js";
+import { Packs, type Changes } from "./packs/packs.js";
 import { NoRoomError, isFull, type Claim, type Room } from "./room.js";
+import { rowsIn, type FoundPair, type Pair } from "./rows.js";
 import { findRun, type Run } from "./run.js";
 import { Sealer, unseal } from "./seal.js";
 
-export type Pair = readonly [key: Uint8Array, value: Uint8Array];
+export type { FoundPair, Pair } from "./rows.js";
 
-/** A pair whose value is `undefined` if it is damaged. */
-export type FoundPair = readonly [key: Uint8Array, value: Uint8Array | undefined];
+/** How many pairs the first run of a range reads. */
+const PAIRS_AT_FIRST = 8;
 
-/**
- * Pairs are read in runs, so that no cursor stays open between them. Each is as long as all earlier
- * ones together, so a caller that stops at a power of two leaves no pair unused.
- */
-const RUN_PAIRS_MIN = 8;
-const RUN_PAIRS_MAX = 512;
-const RUN_BYTES_MAX = 1024 * 1024;
+const NOTHING: Batch = { puts: [], deletes: [] };
 
-type Bounds = Parameters<Database["getRange"]>[0];
+type Plan = Changes & Run;
 
 interface TreeParts {
   readonly directory: string;
@@ -46,66 +43,116 @@ export class Tree {
   readonly room: Room;
   readonly #environment: Environment;
   readonly #database: Database;
+  readonly #packRows: Rows;
   readonly #hold: Hold;
+  /** `undefined` below format 7. */
+  #packs: Packs | undefined;
+  #committing: Promise<void> = Promise.resolve();
+  #failure: StoreWriteError | undefined;
 
   constructor({ directory, environment, room, hold }: TreeParts) {
     this.directory = directory;
     this.#environment = environment;
     this.#database = environment.database();
+    this.#packRows = packRows(this.#database);
     this.room = room;
     this.#hold = hold;
   }
 
-  /** @throws DamagedValueError, and whatever LMDB throws */
+  /** Whether the store has format 7. */
+  get isCompact(): boolean {
+    return this.#packs !== undefined;
+  }
+
+  /** A write that has failed in such a way that nothing more may be written. */
+  get failure(): StoreWriteError | undefined {
+    return this.#failure;
+  }
+
+  /** Call it once the store's marker has format 7. From then on, commits write packs. */
+  useCompactLayout(): void {
+    this.#packs ??= new Packs(this.#database, this.#packRows);
+  }
+
+  /** @throws DamagedValueError, StoreDamagedError, and whatever LMDB throws */
   get(key: Uint8Array): Uint8Array | undefined {
+    const member = this.#packs?.find(key);
+    if (member !== undefined) return this.#sound(key, soundValue(member));
     const sealed = this.#database.get(key);
-    if (sealed === undefined) return undefined;
-    const value = unseal(key, sealed);
+    return sealed && this.#sound(key, unseal(key, sealed));
+  }
+
+  #sound(key: Uint8Array, value: Uint8Array | undefined): Uint8Array {
     if (value === undefined) throw this.damaged(key);
     return value;
   }
 
   /** Whether there is such a key, whatever its value. */
   has(key: Uint8Array): boolean {
-    return this.#database.get(key) !== undefined;
+    return this.#database.get(key) !== undefined || this.#packs?.find(key) !== undefined;
   }
 
   /** A damaged value is left to the caller: there may be a newer one in the journal. */
-  *range({ from, to }: Range): Generator<FoundPair, void> {
-    const end = clip(to);
-    let start = clip(from);
-    let exclusiveStart = false;
-    for (let count = 0; ;) {
-      const pairsMax = Math.min(Math.max(count, RUN_PAIRS_MIN), RUN_PAIRS_MAX);
-      const { pairs, isLast } = this.#run({ start, end, exclusiveStart }, pairsMax);
-      for (const pair of pairs) yield pair;
-      const last = pairs.at(-1);
-      if (isLast || last === undefined) return;
-      count += pairs.length;
-      start = last[0].slice();
-      exclusiveStart = true;
-    }
+  range(range: Range): Iterable<FoundPair> {
+    const alone = this.pairsAlone(range);
+    return this.#packs?.withMembers(range, alone) ?? alone;
+  }
+
+  /** The pairs of a range that are in no pack. */
+  *pairsAlone(range: Range): Generator<FoundPair, void> {
+    for (const [key, sealed] of rowsIn(this.#database, range, PAIRS_AT_FIRST))
+      yield [key, unseal(key, sealed)];
   }
 
   /**
-   * Writes a batch in one transaction. One at a time.
+   * Writes a batch in one transaction, after those that are in flight.
    *
    * @throws StoreFullError when there is no room; nothing was written.
    * @throws StoreWriteError when it is not known what was.
    */
-  async commit(batch: Batch, claim: Claim = "owed"): Promise<void> {
-    const database = this.#database;
-    const { puts, deletes } = batch;
-    let found: Run;
+  commit(batch: Batch, claim: Claim = "owed"): Promise<void> {
+    return this.#inTurn(async () => this.#write(await this.#plan(batch, claim)));
+  }
+
+  /**
+   * Writes pairs again that the tree has. No other commit comes between reading and writing them.
+   *
+   * @throws as {@link commit} does
+   */
+  rewrite(gather: () => Batch | undefined): Promise<void> {
+    return this.#inTurn(async () => {
+      let batch: Batch | undefined;
+      try {
+        batch = gather();
+      } catch (error) {
+        throw this.unwritten(error);
+      }
+      if (batch !== undefined) await this.#write(await this.#plan(batch, "ordinary"));
+    });
+  }
+
+  #inTurn(commit: () => Promise<void>): Promise<void> {
+    const done = this.#committing.then(commit);
+    this.#committing = done.catch(() => undefined);
+    return done;
+  }
+
+  /** Finds out what a batch changes in LMDB, and makes room for that. */
+  async #plan(batch: Batch, claim: Claim): Promise<Plan> {
+    if (this.#failure !== undefined) throw this.#failure;
     try {
-      found = findRun(database, puts);
-      const { behind } = found;
-      const written = behind.length === 0 ? batch : { puts: [...puts, ...behind], deletes };
-      await this.room.make(written, claim);
+      const { pairs, packs } = this.#packs?.changesOf(batch) ?? { pairs: batch, packs: NOTHING };
+      const run = findRun(this.#database, pairs.puts);
+      const puts = [...pairs.puts, ...run.behind, ...packs.puts];
+      await this.room.make({ puts, deletes: [...pairs.deletes, ...packs.deletes] }, claim);
+      return { pairs, packs, ...run };
     } catch (error) {
       throw this.unwritten(error);
     }
-    const { run, behind } = found;
+  }
+
+  async #write({ pairs: { puts, deletes }, packs, run, behind }: Plan): Promise<void> {
+    const database = this.#database;
     const sealer = new Sealer(puts);
     const put = ([key, value]: Pair): void => void database.put(key, sealer.seal(key, value));
     try {
@@ -116,6 +163,8 @@ export class Tree {
         for (const [key, sealed] of behind) database.put(key, sealed);
         for (const key of deletes) database.remove(key);
         for (let at = run; at < puts.length; at++) put(puts[at] as Pair);
+        for (const group of packs.deletes) this.#packRows.remove(group);
+        for (const [group, pack] of packs.puts) this.#packRows.put(group, pack);
       });
     } catch (error) {
       throw this.#explain(await causeOf(error));
@@ -131,7 +180,7 @@ export class Tree {
     try {
       await this.room.sync();
     } catch (error) {
-      throw this.failed("it is not known what of it is on the disk", error);
+      throw this.#uncertain(error);
     }
   }
 
@@ -188,7 +237,12 @@ export class Tree {
   /** A failed commit changes nothing, unless writing the header failed. */
   #explain(cause: unknown): Error {
     if (isFull(cause) && this.#isUnharmed()) return this.full("no space left on the disk", cause);
-    return this.failed("it is not known what of it is on the disk", cause);
+    return this.#uncertain(cause);
+  }
+
+  #uncertain(cause: unknown): StoreWriteError {
+    this.#failure = this.failed("it is not known what of it is on the disk", cause);
+    return this.#failure;
   }
 
   /** After a failed write of the header, LMDB answers no reads. */
@@ -200,22 +254,6 @@ export class Tree {
       return false;
     }
   }
-
-  #run(bounds: Bounds, pairsMax: number): { pairs: FoundPair[]; isLast: boolean } {
-    const pairs: FoundPair[] = [];
-    let bytes = 0;
-    for (const { key, value } of this.#database.getRange(bounds)) {
-      pairs.push([key, unseal(key, value)]);
-      bytes += value.byteLength;
-      if (pairs.length === pairsMax || bytes >= RUN_BYTES_MAX) return { pairs, isLast: false };
-    }
-    return { pairs, isLast: true };
-  }
-}
-
-/** Truncates a bound that is longer than any key. It still sorts between the same keys. */
-function clip(bound: Uint8Array): Uint8Array {
-  return bound.subarray(0, KEY_BYTES_MAX + 1);
 }
 
 /** lmdb rejects with a general error and hides the reason behind a promise of its own. */

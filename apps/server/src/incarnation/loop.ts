@@ -254,6 +254,7 @@ export class Loop<I extends { readonly type: string } = Input> {
       deletes: batch.deletes,
       reserve: batch.reserve === true,
       mayBlock: true,
+      formatLimit: batch.formatLimit,
     };
   }
 

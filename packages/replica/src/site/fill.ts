@@ -17,6 +17,7 @@ import { BATCHES_KEY } from "../state/layout/format.js";
 import { BOOTSTRAP_MARK, Table, textOfKey } from "../state/layout/keyspace.js";
 import type { StorePut } from "../state/raw-writes.js";
 import { type Cut, decodeContainer, encodeBootstrapMark } from "../state/layout/records.js";
+import { lowestLimit } from "../state/format-limit.js";
 import { State } from "../state/state.js";
 import type { Batch, Range, Store } from "../store.js";
 import { clusterOfOne } from "./config.js";
@@ -230,7 +231,7 @@ export class StoreFiller {
     const puts = this.#puts;
     this.#puts = [];
     this.#bytes = 0;
-    if (puts.length > 0) yield { puts, deletes: [] };
+    if (puts.length > 0) yield { puts, deletes: [], formatLimit: lowestLimit(this.#config).format };
     const records = this.#state.seal();
     if (records === undefined) return;
     yield records;

@@ -49,7 +49,8 @@ export class FullDisk {
     const probe = this.#probe();
     if (probe !== undefined) return probe;
     prepare();
-    const batch = this.#core.state.seal();
+    const { state, formatLimit } = this.#core;
+    const batch = state.seal(formatLimit.format);
     return batch !== undefined && this.#isFull ? { ...batch, reserve: true } : batch;
   }
 

@@ -289,7 +289,7 @@ export class State {
   }
 
   /** Seals the open batch, and gives it to be written; `undefined` when nothing changed. */
-  seal(): Batch | undefined {
+  seal(formatLimit?: number): Batch | undefined {
     assert(!this.batchIsOut, () => "sealed a batch while one is out (SPEC.md I-9)");
     const batch = this.#batch;
     if (!batch.isChanged) return undefined;
@@ -318,7 +318,7 @@ export class State {
     if (batch.identityChanged) puts.push([IDENTITY_KEY, encodeIdentity(batch.identity)]);
     this.#sealed = batch;
     this.#batch = new PendingBatch(batch.cut, batch.identity);
-    return { puts, deletes };
+    return { puts, deletes, formatLimit };
   }
 
   /**

@@ -7,6 +7,7 @@
  */
 import type { Batch } from "@vclock/replica";
 import { FORMAT_MAX } from "@vclock/replica/inspect";
+import { FORMATS } from "@vclock/replica/internal";
 
 import { CopyError } from "../errors.js";
 import {
@@ -31,9 +32,10 @@ const NOTHING: Batch = { puts: [], deletes: [] };
 
 /**
  * A copy has the format number of its store, but 1 in place of 2: every release that reads copies
- * knows the data of format 2.
+ * knows the data of format 2. And it has 6 in place of 7, which only changes how pairs lie on disk.
  */
 function versionFor(storeFormat: number): number {
+  if (storeFormat === FORMATS.compact) return FORMATS.spaceStates;
   return storeFormat === 2 ? 1 : storeFormat;
 }
 
@@ -44,7 +46,12 @@ export class CopyWriter {
 
   header(storeFormat: number): Uint8Array {
     this.#version = versionFor(storeFormat);
-    const header = { format: FORMAT_NAME, version: this.#version, seed: this.#seed };
+    const header = {
+      format: FORMAT_NAME,
+      version: this.#version,
+      seed: this.#seed,
+      ...(storeFormat >= FORMATS.compact && { compact: true }),
+    };
     return Buffer.from(`${JSON.stringify(header)}\n`);
   }
 
@@ -68,7 +75,8 @@ export class CopyWriter {
 }
 
 /**
- * Reads a copy, one record at a time.
+ * Reads a copy, one record at a time. A store that takes these batches gets the layout of the store
+ * that was copied.
  *
  * @param onNewer if given, a copy of a newer version is read too, and this receives its number
  * @throws CopyError if it is not complete, damaged, or of a newer version
@@ -78,7 +86,7 @@ export async function* readCopy(
   onNewer?: (format: number) => void,
 ): AsyncGenerator<Batch, void> {
   const input = new Input(source);
-  yield* recordsOf(input, parseHeader(await input.takeLine(), onNewer).seed);
+  yield* recordsOf(input, parseHeader(await input.takeLine(), onNewer));
 }
 
 /**
@@ -91,14 +99,20 @@ export async function* rewriteCopy(
   rewrite: (records: AsyncIterable<Batch>) => AsyncIterable<Batch>,
 ): AsyncGenerator<Uint8Array, void> {
   const input = new Input(source);
-  const { seed, version } = parseHeader(await input.takeLine());
+  const header = parseHeader(await input.takeLine());
   const writer = new CopyWriter();
-  yield writer.header(version);
-  for await (const record of rewrite(recordsOf(input, seed))) yield writer.record(record);
-  yield writer.end(version);
+  yield writer.header(header.storeFormat);
+  for await (const record of rewrite(recordsOf(input, header))) yield writer.record(record);
+  yield writer.end(header.storeFormat);
 }
 
-async function* recordsOf(input: Input, seed: number): AsyncGenerator<Batch, void> {
+interface Header {
+  readonly seed: number;
+  readonly storeFormat: number;
+}
+
+async function* recordsOf(input: Input, header: Header): AsyncGenerator<Batch, void> {
+  const { seed, storeFormat } = header;
   for (let number = 1; ; number++) {
     const head = await input.peek(HEAD_BYTES);
     const bytes = announcedBytes(head, 0, seed);
@@ -107,29 +121,26 @@ async function* recordsOf(input: Input, seed: number): AsyncGenerator<Batch, voi
     const record = readRecord(image, 0, seed);
     if (record?.number !== number) throw damaged(number);
     if (bytes === HEAD_BYTES) return;
-    yield batchOf(image, record);
+    yield { ...batchOf(image, record), formatLimit: storeFormat };
   }
 }
 
-function parseHeader(
-  line: string,
-  onNewer?: (format: number) => void,
-): { readonly seed: number; readonly version: number } {
-  let header: { format?: unknown; version?: unknown; seed?: unknown } = {};
+function parseHeader(line: string, onNewer?: (format: number) => void): Header {
+  let header: { format?: unknown; version?: unknown; seed?: unknown; compact?: unknown } = {};
   try {
     header = Object(JSON.parse(line)) as typeof header;
   } catch {}
-  const { format, version, seed } = header;
+  const { format, version, seed, compact } = header;
   if (format !== FORMAT_NAME) throw new CopyError("this is not a copy of a store");
-  const versionMax = versionFor(FORMAT_MAX);
-  if (onNewer && Number.isSafeInteger(version) && Number(version) > versionMax)
+  if (onNewer && Number.isSafeInteger(version) && Number(version) > FORMAT_MAX)
     onNewer(Number(version));
-  else if (typeof version !== "number" || version < 1 || version > versionMax)
+  else if (typeof version !== "number" || version < 1 || version > FORMAT_MAX)
     throw new CopyError(
-      `the copy has format ${String(version)}, but this version reads only up to ${versionMax}`,
+      `the copy has format ${String(version)}, but this version reads only up to ${FORMAT_MAX}`,
     );
   if (!Number.isSafeInteger(seed)) throw new CopyError("the header of the copy is damaged");
-  return { seed: seed as number, version: version as number };
+  const storeFormat = Math.max(version as number, compact === true ? FORMATS.compact : 1);
+  return { seed: seed as number, storeFormat };
 }
 
 function batchOf(image: Buffer, record: RecordHead): Batch {

@@ -119,16 +119,19 @@ async function clear(building: string): Promise<void> {
 async function fill(store: LmdbStore, records: AsyncIterable<Batch>): Promise<void> {
   const entries = new Map<string, Uint8Array | undefined>();
   let bytes = 0;
+  let formatLimit: number | undefined;
   const write = async (): Promise<void> => {
     const all = [...entries].map(([key, value]) => [Buffer.from(key, "latin1"), value] as const);
     await store.write({
       puts: all.flatMap(([key, value]) => (value === undefined ? [] : [[key, value] as const])),
       deletes: all.flatMap(([key, value]) => (value === undefined ? [key] : [])),
+      formatLimit,
     });
     entries.clear();
     bytes = 0;
   };
   for await (const record of records) {
+    ({ formatLimit } = record);
     for (const [key, value] of [...record.puts, ...record.deletes.map((key) => [key] as const)]) {
       entries.set(keyText(key), value);
       bytes += key.length + (value?.length ?? 0);

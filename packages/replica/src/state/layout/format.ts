@@ -29,6 +29,8 @@ export const FORMATS = {
   stamps: 4,
   receipts: 5,
   spaceStates: 6,
+  /** The same pairs in less room. The store chooses it, within the `formatLimit` of a batch. */
+  compact: 7,
 } as const;
 
 export const TABLE_FORMATS: Readonly<Record<keyof typeof Table, number>> = {
