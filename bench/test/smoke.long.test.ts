@@ -42,6 +42,7 @@ it("measures what it is asked to, prints tables and writes them as JSON", async 
   expect(systems?.rows.map(([operation]) => operation)).toEqual([
     "vclock update, one",
     "vclock update, quorum",
+    "vclock update, quorum, same order",
     "vclock read, one",
     "vclock read, quorum",
     "vclock update over HTTP, quorum",

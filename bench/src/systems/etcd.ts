@@ -54,20 +54,25 @@ export const etcd: System = {
       versions: `etcd ${programVersion("etcd")} with etcd3 ${packageVersion("etcd3")} and undici ${packageVersion("undici")}`,
       processes,
       ways: [
-        { title: "etcd put", kind: "update", connect: grpc(false), counterpart: update },
-        { title: "etcd get, linearizable", kind: "read", connect: grpc(false), counterpart: read },
+        { title: "etcd put", kind: "update", connect: grpc(false), counterparts: [update] },
+        {
+          title: "etcd get, linearizable",
+          kind: "read",
+          connect: grpc(false),
+          counterparts: [read],
+        },
         {
           title: "etcd get, serializable",
           kind: "read",
           connect: grpc(true),
-          counterpart: "vclock read, one",
+          counterparts: ["vclock read, one"],
         },
-        { title: "etcd put over HTTP", kind: "update", connect: gateway, counterpart: update },
+        { title: "etcd put over HTTP", kind: "update", connect: gateway, counterparts: [update] },
         {
           title: "etcd get over HTTP, linearizable",
           kind: "read",
           connect: gateway,
-          counterpart: read,
+          counterparts: [read],
         },
       ],
     };

@@ -31,9 +31,9 @@ export const nats: System = {
           title: "NATS KV put",
           kind: "update",
           connect: open,
-          counterpart: "vclock update, quorum",
+          counterparts: ["vclock update, quorum"],
         },
-        { title: "NATS KV get", kind: "read", connect: open, counterpart: "vclock read, one" },
+        { title: "NATS KV get", kind: "read", connect: open, counterparts: ["vclock read, one"] },
       ],
     };
   },

@@ -44,9 +44,9 @@ export const redis: System = {
           title: `Redis SET, ${wait}`,
           kind: "update",
           connect,
-          counterpart: "vclock update, quorum",
+          counterparts: ["vclock update, quorum", "vclock update, quorum, same order"],
         },
-        { title: "Redis GET", kind: "read", connect, counterpart: "vclock read, one" },
+        { title: "Redis GET", kind: "read", connect, counterparts: ["vclock read, one"] },
       ],
     };
   },

@@ -31,8 +31,8 @@ export interface Way {
   readonly title: string;
   readonly kind: "read" | "update";
   readonly connect: Connect;
-  /** The title of the way of vclock with the closest guarantee. */
-  readonly counterpart?: string;
+  /** The titles of the ways of vclock with the closest guarantee. Each gets a row. */
+  readonly counterparts?: readonly string[];
 }
 
 /** Servers of a cluster. */

@@ -11,7 +11,7 @@ export function httpWays(addresses: readonly string[]): readonly Way[] {
     title: `vclock ${kind} over HTTP, ${level}`,
     kind,
     connect: async (index) => new ApiClient(addresses[index % addresses.length] as string, level),
-    counterpart: `vclock ${kind}, ${level}`,
+    counterparts: [`vclock ${kind}, ${level}`],
   });
   return [way("update", "quorum"), way("read", "one"), way("read", "quorum")];
 }

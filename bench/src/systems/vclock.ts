@@ -27,6 +27,11 @@ export const vclock: System = {
       ways: [
         way("update", "one"),
         way("update", "quorum"),
+        {
+          title: "vclock update, quorum, same order",
+          kind: "update",
+          connect: () => cluster.connect("quorum")(0),
+        },
         way("read", "one"),
         way("read", "quorum"),
         ...httpWays(cluster.httpAddresses),
