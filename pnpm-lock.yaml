@@ -625,6 +625,9 @@ importers:
 
   bench:
     dependencies:
+      '@vclock/cli':
+        specifier: workspace:*
+        version: link:../apps/client
       '@vclock/clock':
         specifier: workspace:*
         version: link:../packages/clock

@@ -15,6 +15,7 @@ import { scaling } from "./benchmarks/scaling.js";
 import { sites } from "./benchmarks/sites.js";
 import { slowDisk } from "./benchmarks/slow-disk.js";
 import { spaces } from "./benchmarks/spaces.js";
+import { storage } from "./benchmarks/storage.js";
 import { systems } from "./benchmarks/systems.js";
 import { workers } from "./benchmarks/workers.js";
 import { year } from "./benchmarks/year.js";
@@ -22,6 +23,7 @@ import { year } from "./benchmarks/year.js";
 export const BENCHMARKS: readonly Benchmark[] = [
   systems,
   largeStore,
+  storage,
   slowDisk,
   scaling,
   catchUp,

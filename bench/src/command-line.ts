@@ -62,6 +62,7 @@ const FLAGS = {
   systems: option(text("NAMES"), "compare only these, such as vclock,etcd or vclock,yjs"),
   repetitions: option(COUNT, "repeat each measurement N times; figures are medians"),
   keys: option(COUNT, "keys in the store; of large-store, in the large ones"),
+  records: option(COUNT, "of storage: records in the store; default: 100000"),
   devices: option(COUNT, "of devices and workers: how many; default: 10000 and 2000"),
   cases: option(
     text("NAMES"),

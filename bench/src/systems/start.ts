@@ -11,7 +11,8 @@ import { isInstalled, leftOut, preload, type System, type Way } from "./system.j
 import { vclock } from "./vclock.js";
 
 export const SYSTEMS: readonly System[] = [vclock, etcd, redis, nats];
-const BROWSER_LIBRARIES = ["yjs", "tinybase", "pouchdb", "dexie"];
+/** Only some benchmarks compare with these. */
+const OTHERS = ["postgresql", "yjs", "tinybase", "pouchdb", "dexie"];
 
 export interface RunningWay extends Way {
   /** Process ids of the system's servers. */
@@ -62,7 +63,7 @@ export async function startSystems({
  * @throws UsageError if the flag names an unknown system
  */
 export function isWanted({ systems }: Settings, name: string): boolean {
-  const known = [...SYSTEMS.map((system) => system.name), ...BROWSER_LIBRARIES];
+  const known = [...SYSTEMS.map((system) => system.name), ...OTHERS];
   const wanted = systems?.split(",") ?? known;
   const unknown = wanted.find((each) => !known.includes(each));
   if (unknown === undefined) return wanted.includes(name);

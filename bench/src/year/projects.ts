@@ -116,11 +116,11 @@ function commentsOf(random: Random, findings: readonly Finding[], count: number)
 }
 
 /** Has the form of the ids that `insert` makes. */
-function idAt(random: Random, timeMs: number): string {
+export function idAt(random: Random, timeMs: number): string {
   const digits = Array.from({ length: 11 }, () => random.below(32).toString(32));
   return timeMs.toString(36).padStart(9, "0") + digits.join("");
 }
 
-function wordsOf(random: Random, count: number): string {
+export function wordsOf(random: Random, count: number): string {
   return Array.from({ length: count }, () => random.pick(WORDS)).join(" ");
 }

@@ -1,0 +1,134 @@
+/** One server on disk, which end users fill with tasks, and which `vc` backs up. */
+import { execFile } from "node:child_process";
+import { createRequire } from "node:module";
+import { dirname, join } from "node:path";
+import { promisify } from "node:util";
+import { fieldKey, headKey } from "@vclock/protocol/internal";
+import { type Client, connect, type KeyUpdate } from "@vclock/sdk";
+import { LOOPBACK } from "@vclock/toolkit/ports";
+import type { Run } from "../benchmark.js";
+import { figure } from "../results/table.js";
+import { type EndUsers, endUsers } from "../systems/end-users.js";
+import { TIMEOUT_MS } from "../systems/system.js";
+import { Cluster } from "../systems/vclock.js";
+import { collectionOf, ISSUER, type Tasks, type Write } from "./tasks.js";
+
+const VC = join(
+  dirname(createRequire(import.meta.url).resolve("@vclock/cli/package.json")),
+  "bin/run.js",
+);
+const WRITES_IN_FLIGHT = 500;
+const WRITES_PER_REPORT = 50_000;
+
+interface Parts {
+  readonly run: Run;
+  readonly tasks: Tasks;
+  readonly users: EndUsers;
+  readonly cluster: Cluster;
+  /** Has the data folder, the backups, and the files of `vc`. */
+  readonly home: string;
+}
+
+export class TaskServer {
+  readonly #parts: Parts;
+
+  private constructor(parts: Parts) {
+    this.#parts = parts;
+  }
+
+  /** Resolves when all tasks are written and edited. */
+  static async start(run: Run, tasks: Tasks): Promise<TaskServer> {
+    const home = await run.workspace.folder("tasks");
+    const users = endUsers(home, { [ISSUER]: { spaces: "spaces/" } }, { administer: true });
+    const optionsOf = () => ({ accessFile: users.accessFile, dataDir: join(home, "s1") });
+    const cluster = await Cluster.start(run.workspace, 1, { optionsOf });
+    const server = new TaskServer({ run, tasks, users, cluster, home });
+    await server.#fill();
+    return server;
+  }
+
+  get dataDir(): string {
+    return this.#parts.cluster.dataDir(0);
+  }
+
+  /** @returns the folder of the backup */
+  async backUp(name: string, ...flags: string[]): Promise<string> {
+    const { run, cluster, home } = this.#parts;
+    run.progress(["vc backup", ...flags].join(" "));
+    const folder = join(home, name);
+    await this.#vc("backup", folder, "--http-ports", portOf(cluster.httpAddresses), ...flags);
+    return folder;
+  }
+
+  stop(): Promise<void> {
+    return this.#parts.cluster.stop();
+  }
+
+  /** The user's own settings must not reach `vc`, nor `vc` the user's files. */
+  async #vc(...args: string[]): Promise<void> {
+    const { cluster, home } = this.#parts;
+    const server = ["--hosts", LOOPBACK, "--ports", portOf(cluster.addresses)];
+    const options = { cwd: home, env: { HOME: home } };
+    await promisify(execFile)(process.execPath, [VC, ...args, ...server], options);
+  }
+
+  #connect(subject: string): Promise<Client> {
+    const { cluster, users } = this.#parts;
+    const token = users.tokenOf(ISSUER, subject);
+    return connect({ servers: cluster.addresses, token, timeoutMs: TIMEOUT_MS });
+  }
+
+  async #fill(): Promise<void> {
+    const { run, tasks } = this.#parts;
+    const clients = new Map<string, Client>();
+    const update = (subject: string, updates: readonly KeyUpdate[]): Promise<unknown> =>
+      (clients.get(subject) as Client).updateMany(updates, { atomic: true });
+    const writeAll = async (
+      what: string,
+      writes: Iterable<Write>,
+      updatesOf: (write: Write) => KeyUpdate[],
+    ): Promise<void> => {
+      let count = 0;
+      // All loops take their writes from one generator.
+      const loop = async (): Promise<void> => {
+        for (const write of writes) {
+          if (count % WRITES_PER_REPORT === 0)
+            run.progress(`${figure(tasks.count)} records: ${figure(count)} ${what}`);
+          count += 1;
+          await update(write.author, updatesOf(write));
+        }
+      };
+      await Promise.all(Array.from({ length: WRITES_IN_FLIGHT }, loop));
+    };
+    try {
+      for (const subject of tasks.users) clients.set(subject, await this.#connect(subject));
+      for (const { prefix, members } of tasks.spaces) {
+        const [owner = "", ...writers] = members;
+        await update(
+          owner,
+          writers.map((subject) => [`${prefix}members/${ISSUER}:${subject}`, "writer"]),
+        );
+      }
+      await writeAll("inserted", tasks.inserts(), (write) => [
+        [headOf(write), true],
+        ...fieldUpdatesOf(write),
+      ]);
+      await writeAll("edited", tasks.edits(), fieldUpdatesOf);
+    } finally {
+      await Promise.all([...clients.values()].map((client) => client.close()));
+    }
+  }
+}
+
+function headOf({ space, id }: Write): string {
+  return headKey(collectionOf(space), id);
+}
+
+function fieldUpdatesOf(write: Write): KeyUpdate[] {
+  const head = headOf(write);
+  return Object.entries(write.fields).map(([name, value]) => [fieldKey(head, name), value]);
+}
+
+function portOf([address = ""]: readonly string[]): string {
+  return address.slice(address.lastIndexOf(":") + 1);
+}
