@@ -13,6 +13,7 @@ import { openWith } from "./open.js";
 import { freshDirectoryInMemory } from "../test/support/directory.js";
 import { generator, randomSeed } from "../test/support/random.js";
 import { bytes, follow, pairsIn, pairsOf, text, type Model } from "../test/support/model.js";
+import { indexKey } from "../test/support/records.js";
 
 const STEPS = Number(
   process.env["VC_MODEL_STEPS"] ?? (process.env["FULL"] === undefined ? 120 : 4000),
@@ -26,7 +27,7 @@ function below(random: Random, count: number): number {
 }
 
 /** Few enough that they meet, of lengths and bytes whose order is easily got wrong. */
-function randomKey(random: Random): string {
+function plainKey(random: Random): string {
   const stems = ["\0", "a", "a\0", "ab", "\x7f", "\x80", "\xff", "\xff\xff"];
   return (
     stems[below(random, stems.length)] +
@@ -34,12 +35,46 @@ function randomKey(random: Random): string {
   );
 }
 
-function randomBatch(random: Random, model: Model): Batch {
+function oneOf(random: Random, all: readonly string[]): string {
+  return all[below(random, all.length)] as string;
+}
+
+/** Groups within groups, groups with too many keys, and keys without a group between them. */
+function recordKey(random: Random): string {
+  const field = `/${below(random, 50)}`;
+  if (random() < 0.3) return indexKey(below(random, 600)) + oneOf(random, ["", "", "", "\0"]);
+  const space = oneOf(random, ["ca/{1}", "ca/{1}/b", "ca/{12}/b", "sa", "c"]);
+  const record = oneOf(random, ["", "/{}", `/{${below(random, 12)}}`]);
+  return space + record + oneOf(random, ["", "/", "0", "}", field, field, field]);
+}
+
+/** The value of an index entry is a key. Some are too long for a pack. */
+function recordValue(random: Random): string {
+  return recordKey(random)
+    .slice(1)
+    .repeat(random() < 0.1 ? below(random, 30) : 1);
+}
+
+interface Data {
+  readonly name: string;
+  readonly key: (random: Random) => string;
+  readonly value: (random: Random) => string;
+}
+
+const DATA: readonly Data[] = [
+  {
+    name: "plain keys",
+    key: plainKey,
+    value: (random) => `${below(random, 1000)}`.repeat(below(random, 8)),
+  },
+  { name: "records", key: recordKey, value: recordValue },
+];
+
+function randomBatch(random: Random, { key: randomKey, value }: Data, model: Model): Batch {
   const kind = random();
   const puts = new Map<string, string>();
   const entries = kind < 0.1 ? 300 + below(random, 900) : below(random, 12);
-  for (let i = 0; i < entries; i++)
-    puts.set(randomKey(random), `${below(random, 1000)}`.repeat(below(random, 8)));
+  for (let i = 0; i < entries; i++) puts.set(randomKey(random), value(random));
   if (kind > 0.95) puts.set(randomKey(random), "large".repeat(below(random, 20_000)));
   const present = [...model.keys()];
   const deletes = new Set<string>();
@@ -53,7 +88,13 @@ function randomBatch(random: Random, model: Model): Batch {
   };
 }
 
-function check(store: LmdbStore, twins: readonly Model[], random: Random, when: string): void {
+function check(
+  store: LmdbStore,
+  { key: randomKey }: Data,
+  twins: readonly Model[],
+  random: Random,
+  when: string,
+): void {
   const [from, to] = [randomKey(random), randomKey(random)];
   const found = random() < 0.05 ? pairsIn(store) : undefined;
   const part = pairsIn(store, { from: bytes(from), to: bytes(to) });
@@ -76,7 +117,7 @@ function same(a: [string, string][], b: [string, string][]): boolean {
 }
 
 describe.each([8, 24, 64])("a store with segments of %i KiB", { timeout: 300_000 }, (kib) => {
-  it(`agrees with a map over ${STEPS} steps (seed ${SEED})`, async () => {
+  it.each(DATA)(`agrees with a map of $name over ${STEPS} steps (seed ${SEED})`, async (data) => {
     const random = generator(SEED + kib);
     const directory = freshDirectoryInMemory();
     const open = (): Promise<LmdbStore> => openWith({ directory }, kib * 1024);
@@ -85,28 +126,30 @@ describe.each([8, 24, 64])("a store with segments of %i KiB", { timeout: 300_000
     let model: Model = new Map();
     for (let step = 0; step < STEPS; step++) {
       const at = `step ${step}, seed ${SEED}`;
-      const batch = randomBatch(random, model);
+      // Records are converted to packs while the steps go on.
+      const batch = { ...randomBatch(random, data, model), formatLimit: step < STEPS / 4 ? 6 : 7 };
       const next = new Map(model);
       follow(next, batch);
       const written = store.write(batch);
       // Reads while it is in flight see all of it or nothing.
       for (let turns = below(random, 3); turns > 0; turns--) {
-        check(store, [model, next], random, `${at}, in flight`);
+        check(store, data, [model, next], random, `${at}, in flight`);
         await setImmediate();
       }
       await written;
       model = next;
       for (let turns = below(random, 4); turns > 0; turns--) {
-        check(store, [model], random, at);
+        check(store, data, [model], random, at);
         await setImmediate();
       }
       if (random() < 0.01) {
         await store.close();
         store = await open();
-        check(store, [model], random, `${at}, opened again`);
+        check(store, data, [model], random, `${at}, opened again`);
       }
     }
     expect(pairsIn(store)).toEqual(pairsOf(model));
+    expect(store.format).toBe(data.name === "records" ? 7 : 1);
   });
 });
 

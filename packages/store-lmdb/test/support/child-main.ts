@@ -13,6 +13,7 @@ import type { LmdbStore } from "../../src/lmdb-store.js";
 import { canMap, reserve } from "../../src/native.js";
 import { openLmdbStore, openWith } from "../../src/open.js";
 import { batchOf, lastWhole } from "./batches.js";
+import { compact, records } from "./records.js";
 
 const [command, directory = "", segmentBytes, absentKeys = "0"] = process.argv.slice(2);
 
@@ -107,6 +108,14 @@ async function copyForever(): Promise<void> {
   }
 }
 
+/** Starts the conversion to packs. */
+async function convert(): Promise<void> {
+  const store = await open();
+  say({ event: "open" });
+  await store.write(compact(records(0, 1)));
+  process.stdin.resume();
+}
+
 async function attempts(begin: (attempt: () => Promise<boolean>) => Promise<void>): Promise<void> {
   const store = await open();
   let n = lastWhole(store) + 1;
@@ -136,5 +145,6 @@ const commands: Record<string, () => Promise<void>> = {
   copies: copyForever,
   cramped: writeInLittleSpace,
   fill,
+  convert,
 };
 await commands[command ?? ""]?.();

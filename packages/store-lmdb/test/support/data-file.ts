@@ -30,6 +30,11 @@ export function usedBytes(path: string): number {
   return (lastPage + 1) * pageBytes;
 }
 
+/** How many rows the tree has. */
+export function entriesOf(path: string): number {
+  return newest(path).main.entries;
+}
+
 /** The number of the last transaction that LMDB has synced. */
 export function lastTransaction(path: string): number {
   return newest(path).transaction;
