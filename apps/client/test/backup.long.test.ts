@@ -33,8 +33,13 @@ afterAll(async () => {
   rmSync(backups, { recursive: true, force: true });
 });
 
+const FORMS = [
+  { form: "plain", flags: [] },
+  { form: "compressed", flags: ["--compress"] },
+];
+
 describe("vc backup and vc restore", { timeout: 180_000 }, () => {
-  it("bring back one moment of a cluster that is written to", async () => {
+  it.each(FORMS)("bring back one moment of a busy cluster: $form", async ({ form, flags }) => {
     const client = await cluster.connect();
     const write = async (n: number): Promise<void> => {
       await client.update("first", n);
@@ -47,8 +52,8 @@ describe("vc backup and vc restore", { timeout: 180_000 }, () => {
     const writing = (async () => {
       while (!stop.signal.aborted) await write(n++);
     })();
-    const dir = join(backups, "monday");
-    const saved = await cluster.json("backup", dir, "--server", "s2", ...admin());
+    const dir = join(backups, `monday-${form}`);
+    const saved = await cluster.json("backup", dir, "--server", "s2", ...admin(), ...flags);
     expect(saved).toMatchObject({ code: 0, document: { server: "s2", path: join(dir, "s2") } });
     stop.abort();
     await writing;
@@ -145,7 +150,7 @@ describe("vc backup and vc restore", { timeout: 180_000 }, () => {
     );
   });
 
-  it("reject an answer that is cut off, or not a backup", async () => {
+  it.each(FORMS)("reject an answer that is cut off, or not a backup: $form", async ({ flags }) => {
     const answers: ((response: ServerResponse) => void)[] = [
       (response) => {
         response.writeHead(200, { "vclock-server": "s1" });
@@ -166,7 +171,10 @@ describe("vc backup and vc restore", { timeout: 180_000 }, () => {
       "invalid server name",
       "its version of vclock is too old\n  Stop s1, copy its data folder",
     ]) {
-      const { code, stderr } = await runCommand(["backup", dir, "--admin-ports", `${port}`], env);
+      const { code, stderr } = await runCommand(
+        ["backup", dir, "--admin-ports", `${port}`, ...flags],
+        env,
+      );
       expect(stderr).toContain(problem);
       expect(code).toBeGreaterThan(0);
       expect(existsSync(dir)).toBe(false);
@@ -174,7 +182,7 @@ describe("vc backup and vc restore", { timeout: 180_000 }, () => {
     server.close();
   });
 
-  it("saves a format that it does not know, and says so", async () => {
+  it.each(FORMS)("save a format that they do not know: $form", async ({ form, flags }) => {
     const known = Buffer.from(await (await fetch(`${cluster.page}v1/backup`)).arrayBuffer());
     const newer = known.toString("latin1").replace(/"version":\d+/, '"version":99');
     const bodies = [newer.slice(0, -1), newer, newer];
@@ -187,17 +195,17 @@ describe("vc backup and vc restore", { timeout: 180_000 }, () => {
     await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
     onTestFinished(() => void server.close());
     const { port } = server.address() as AddressInfo;
-    const backUp = (dir: string, ...flags: string[]) =>
-      runCommand(["backup", dir, "--admin-ports", `${port}`, ...flags], {
+    const backUp = (dir: string, ...more: string[]) =>
+      runCommand(["backup", dir, "--admin-ports", `${port}`, ...flags, ...more], {
         VC_SERVERS: "s1=127.0.0.1:1",
       });
-    const dir = join(backups, "newer");
+    const dir = join(backups, `newer-${form}`);
     expect((await backUp(dir)).stderr).toContain("the copy was cut off");
     const saved = await backUp(dir);
     expect(saved.stderr).toContain("could not verify it: it does not know format 99");
     expect(saved.code).toBe(0);
     expect(saved.stderr).toContain("the metrics of s1 may not show it");
-    const { stdout, stderr } = await backUp(join(backups, "newer-json"), "--json");
+    const { stdout, stderr } = await backUp(`${dir}-json`, "--json");
     expect(stderr).not.toContain("metrics");
     expect(JSON.parse(stdout)).toMatchObject({ unknownFormat: 99 });
 
@@ -209,17 +217,19 @@ describe("vc backup and vc restore", { timeout: 180_000 }, () => {
   });
 
   it.each([
-    ["SIGKILL", null, true],
-    ["SIGINT", 130, false],
-  ] as const)("can be repeated after %s", async (signal, code, isLeft) => {
-    const dir = join(backups, signal);
+    ["SIGKILL", [], null, true],
+    ["SIGKILL", ["--compress"], null, true],
+    ["SIGINT", [], 130, false],
+    ["SIGINT", ["--compress"], 130, false],
+  ] as const)("can be repeated after %s, with %j", async (signal, flags, code, isLeft) => {
+    const dir = join(backups, [signal, ...flags].join(""));
     const server = createServer((_, response) => {
       response.writeHead(200, { "vclock-server": "s1" });
       response.write('{"format":"vclock-copy","version":1,"seed":1}\n');
     });
     await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
     const { port } = server.address() as AddressInfo;
-    const args = ["backup", dir, "--admin-ports", `${port}`];
+    const args = ["backup", dir, "--admin-ports", `${port}`, ...flags];
     const child = startVc(args, { VC_SERVERS: "s1=127.0.0.1:1" });
     const ended = finished(child);
     await vi.waitFor(() => expect(existsSync(join(dir, "s1.incomplete"))).toBe(true), 30_000);
@@ -229,7 +239,7 @@ describe("vc backup and vc restore", { timeout: 180_000 }, () => {
     server.closeAllConnections();
     server.close();
 
-    const again = await cluster.vc("backup", dir, "--server", "s1", ...admin());
+    const again = await cluster.vc("backup", dir, "--server", "s1", ...admin(), ...flags);
     expect(again.code).toBe(0);
     expect(readdirSync(dir)).toEqual(["s1"]);
   });

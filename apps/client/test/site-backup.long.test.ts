@@ -1,5 +1,5 @@
 /** `vc site backup` and `vc site restore`, with real workers. */
-import { mkdtemp, rm, writeFile } from "node:fs/promises";
+import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 
@@ -24,9 +24,9 @@ async function startNats(): Promise<string[]> {
   return ["--nats", nats.addresses.join()];
 }
 
-it.skipIf(natsVersion === undefined)(
-  `a restored site has the same versions, with their times and users${skipped}`,
-  async () => {
+it.skipIf(natsVersion === undefined).each([[[]], [["--compress"]]])(
+  `a restored site has the same versions, with their times and users, with %j${skipped}`,
+  async (flags: string[]) => {
     const dir = await mkdtemp(join(tmpdir(), "vc-site-backup-"));
     onTestFinished(() => rm(dir, { recursive: true }));
     const [port = "", httpPort = ""] = await freePorts(2);
@@ -68,8 +68,10 @@ it.skipIf(natsVersion === undefined)(
     const before = await versions();
     expect(before[0]?.[0].user ?? null).toBe(isNatsFrom(10) ? "ann" : null);
     const path = join(dir, "backup");
-    const saved = await runJson(["site backup", path, ...old, "--site", "eu"]);
+    const saved = await runJson(["site backup", path, ...old, "--site", "eu", ...flags]);
     expect(saved).toMatchObject({ code: 0, document: { site: "eu", path } });
+    const { format } = JSON.parse(await readFile(join(path, "site.json"), "utf8"));
+    expect(format).toBe(flags.length === 0 ? 1 : 3);
     await vc("delete", "color");
     await second.stop();
 

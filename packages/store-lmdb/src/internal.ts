@@ -1,5 +1,12 @@
 /** What our other packages share with this one. Not part of the API. */
+export {
+  hasCompressedCopy,
+  loadCompressedCopy,
+  saveCompressedCopy,
+  verifyCompressedCopy,
+} from "./copy/compressed.js";
 export { readCopy, rewriteCopy } from "./copy/format.js";
+export { INCOMPLETE } from "./copy/load.js";
 export { verifyStore } from "./copy/verify.js";
 export { replaceFile, syncDirectory, syncFile } from "./files.js";
 export { isFull } from "./room.js";

@@ -63,5 +63,6 @@ function isClosedFolder(path: string): boolean {
 }
 
 function isCopy(folder: string): boolean {
-  return !folder.endsWith(".incomplete") && hasData(folder);
+  if (folder.endsWith(".incomplete")) return false;
+  return hasData(folder) || existsSync(join(folder, "backup.br"));
 }

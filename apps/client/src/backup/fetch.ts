@@ -28,6 +28,7 @@ export interface SavedBackup {
   readonly server: string;
   /** The folder of the server in the backup. */
   readonly path: string;
+  /** How much has arrived, without compression. */
   readonly bytes: number;
   /** The format of the data, if this release does not know it. */
   readonly unknownFormat?: number;
@@ -36,6 +37,8 @@ export interface SavedBackup {
 export interface FetchOptions {
   readonly credentials: Credentials;
   readonly timeoutMs: number;
+  /** Whether to save one compressed file instead of a store. */
+  readonly compress: boolean;
   readonly signal: AbortSignal;
   /** Receives the server's name, and how much has arrived. */
   readonly progress: (server: string, bytes: number) => void;
@@ -187,7 +190,7 @@ async function refusalOf(response: IncomingMessage, name: string): Promise<CliEr
 async function save(
   response: IncomingMessage,
   dir: string,
-  { credentials, progress }: FetchOptions,
+  { compress, credentials, progress, signal }: FetchOptions,
 ): Promise<SavedBackup> {
   response.socket.setTimeout(SILENCE_MS);
   const server = checkName(String(response.headers["vclock-server"]), "the server's answer");
@@ -203,7 +206,10 @@ async function save(
   }
   try {
     const { loadAnyCopy } = await import("@vclock/server/backup");
-    const unknownFormat = await loadAnyCopy(path, counted());
+    const { saveCompressedCopy } = await import("@vclock/server/internal/backup");
+    const unknownFormat = compress
+      ? await saveCompressedCopy(path, counted(), signal)
+      : await loadAnyCopy(path, counted());
     return { server, path, bytes, ...(unknownFormat !== undefined && { unknownFormat }) };
   } catch (error) {
     throw toBackupError(error, `cannot save the backup of ${server}`);

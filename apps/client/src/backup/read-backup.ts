@@ -79,6 +79,7 @@ function cannotRead(error: unknown, path: string): CliError {
   const { message, hint } = toBackupError(error, `cannot read the backup ${path}`);
   const { code = "", syscall } = error as NodeJS.ErrnoException;
   const needsRoom = syscall === "mkdtemp" || ["ENOSPC", "EDQUOT", "VC_STORE_FULL"].includes(code);
-  const room = "vc reads a temporary copy. Set TMPDIR to a folder with room for the backup.";
+  const room =
+    "vc reads a temporary copy. Set TMPDIR to a folder with room for the backup without compression.";
   return new BackupError(message, needsRoom ? room : hint, { cause: error });
 }

@@ -2,13 +2,23 @@
 import { copyIn, isSiteBackup } from "./copy-in.js";
 import { toBackupError } from "./errors.js";
 
-/** @param folder made by `vc backup` or `vc site backup` @throws CliError */
-export async function verifyBackup(folder: string): Promise<void> {
-  const { readCopy, verifyStore } = await import("@vclock/server/internal/backup");
+/**
+ * @param folder made by `vc backup` or `vc site backup`
+ * @returns the size of a compressed backup without its compression
+ * @throws CliError
+ */
+export async function verifyBackup(folder: string): Promise<number | undefined> {
+  const { hasCompressedCopy, readCopy, verifyCompressedCopy, verifyStore } =
+    await import("@vclock/server/internal/backup");
   try {
-    if (!isSiteBackup(folder)) return await verifyStore(copyIn(folder, []).path);
-    const { verifySiteBackup } = await import("@vclock/nats/internal");
-    await verifySiteBackup(folder, readCopy);
+    if (isSiteBackup(folder)) {
+      const { verifySiteBackup } = await import("@vclock/nats/internal");
+      return (await verifySiteBackup(folder, readCopy)).uncompressedBytes;
+    }
+    const { path } = copyIn(folder, []);
+    if (hasCompressedCopy(path)) return await verifyCompressedCopy(path);
+    await verifyStore(path);
+    return undefined;
   } catch (error) {
     throw toBackupError(error, "the backup cannot be used");
   }

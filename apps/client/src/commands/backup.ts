@@ -18,10 +18,16 @@ import {
   requestFlags,
   signInFlags,
   requiredArg,
+  toggle,
 } from "../base/flags.js";
 import { commandLine } from "../cli/suggestions.js";
 import { startProgress } from "../cli/progress.js";
 import { httpAddressesOf } from "../serve/plan.js";
+
+interface BackupFlags {
+  readonly "http-ports"?: readonly string[] | undefined;
+  readonly compress: boolean;
+}
 
 /** `vc backup` */
 export default class Backup extends VcCommand {
@@ -30,18 +36,20 @@ export default class Backup extends VcCommand {
     "The backup is a consistent snapshot, and the server keeps accepting writes. Every server has all data, so the first one that answers is copied, unless you use --server.";
   static override examples = examples({
     "Back up the cluster": "vc backup /backup/monday",
+    "Make a much smaller backup": "vc backup /backup/monday --compress",
     "Back up a specific server": "vc backup /backup/monday --server s2",
   });
   static override exits = [EXIT.backupFailed, ...REQUEST_EXITS];
   static override documents = {
     "--json":
-      '{"server", "path", "bytes", "unknownFormat"?}; unknownFormat is the format of a newer server, whose backup this vc cannot verify',
+      '{"server", "path", "bytes", "unknownFormat"?}; bytes is the size without compression; unknownFormat is the format of a newer server, whose backup this vc cannot verify',
   };
   static override related = ["recover", "restore", "verify", "export"];
   static override args = {
     folder: requiredArg("the folder for the backup: it must be new, or empty"),
   };
   static override flags = {
+    compress: toggle("save a compressed file, which earlier releases cannot read"),
     ...clusterFlags,
     server: requestFlags.server,
     ...httpPortsFlag,
@@ -59,9 +67,10 @@ export default class Backup extends VcCommand {
     const beganAt = performance.now();
     const dir = resolve(args.folder);
     const warnings: string[] = [];
-    const saved = await this.fetch(settings, flags["http-ports"], dir, warnings);
+    const saved = await this.fetch(settings, flags, dir, warnings);
     if (saved.unknownFormat !== undefined) warnings.push(unverified(saved));
     const took = duration(performance.now() - beganAt);
+    const size = byteCount(saved.bytes) + (flags.compress ? " before compression" : "");
     const { view } = this.ui;
     const restore = view.err.bold(commandLine(view.call, "restore", [dir]));
     this.print({
@@ -69,7 +78,7 @@ export default class Backup extends VcCommand {
       text: `saved ${saved.server} in ${saved.path}`,
       notes: warnings.map((warning) => view.err.yellow(warning)),
       remarks: [
-        view.err.dim(`${byteCount(saved.bytes)} · ${took}`),
+        view.err.dim(`${size} · ${took}`),
         `To restore it, stop all servers. Then:  ${restore}`,
       ],
     });
@@ -77,19 +86,20 @@ export default class Backup extends VcCommand {
 
   private async fetch(
     settings: Settings,
-    adminPorts: readonly string[] | undefined,
+    flags: BackupFlags,
     dir: string,
     warnings: string[],
   ): Promise<SavedBackup> {
     const { security, timeoutMs } = settings;
     const credentials = readCredentials(security);
-    const sources = httpAddressesOf(settings, adminPorts);
+    const sources = httpAddressesOf(settings, flags["http-ports"]);
     if (sources.length === 0) throw new UsageError("--http-ports has no port for a backup");
     const progress = startProgress("asking for a backup", process.stderr);
     try {
       return await fetchBackup(sources, dir, {
         credentials,
         timeoutMs,
+        compress: flags.compress,
         signal: this.interruptSignal(),
         progress: (name, bytes) => progress.update(`copying ${name}: ${byteCount(bytes)}`),
         warn: (message) => void warnings.push(message),

@@ -13,7 +13,9 @@ export default class Verify extends VcCommand {
     "It reads the whole backup of a cluster or a site, and compares all data with its checksums. It changes nothing, and needs neither a server nor room on the disk.";
   static override examples = examples({ "Check a backup": "vc verify /backup/monday" });
   static override exits = [EXIT.backupFailed];
-  static override documents = { "--json": '{"path"}' };
+  static override documents = {
+    "--json": '{"path", "uncompressedBytes"?}; only a compressed backup has uncompressedBytes',
+  };
   static override related = ["backup", "site backup", "recover"];
   static override args = { backup: requiredArg("a folder of vc backup or vc site backup") };
   static override flags = jsonFlag;
@@ -21,7 +23,9 @@ export default class Verify extends VcCommand {
   async run(): Promise<void> {
     const { args } = await this.parse(Verify);
     const path = resolve(args.backup);
-    await withProgress("reading the backup", process.stderr, () => verifyBackup(path));
-    this.print({ document: { path }, text: `${path} is intact` });
+    const uncompressedBytes = await withProgress("reading the backup", process.stderr, () =>
+      verifyBackup(path),
+    );
+    this.print({ document: { path, uncompressedBytes }, text: `${path} is intact` });
   }
 }

@@ -3,8 +3,7 @@
  * copy.
  */
 import { constants } from "node:fs";
-import { chmod, copyFile, mkdtemp, readdir, rm, stat } from "node:fs/promises";
-import { tmpdir } from "node:os";
+import { chmod, copyFile, mkdir, readdir, stat } from "node:fs/promises";
 import { join } from "node:path";
 import { partOfPrefix } from "@vclock/protocol/internal";
 import {
@@ -22,10 +21,9 @@ import {
   openLmdbStore,
   StoreDirectoryError,
 } from "@vclock/store-lmdb";
+import { hasCompressedCopy, loadCompressedCopy } from "@vclock/store-lmdb/internal";
 import { DataDirectoryError } from "../errors/errors.js";
-
-/** The name of a copy starts with this and the id of its process. */
-const COPY = "vc-backup-copy-";
+import { withTemporaryPath } from "./temporary.js";
 
 export interface OpenBackup extends Omit<StoredOrigin, "cluster"> {
   /** `undefined` for a site that has no snapshot yet. */
@@ -36,7 +34,7 @@ export interface OpenBackup extends Omit<StoredOrigin, "cluster"> {
 
 /**
  * @param source one server's folder. It is only read
- * @throws DataDirectoryError, and errors of the file system
+ * @throws DataDirectoryError, StoreError, and errors of the file system
  */
 export async function withBackup<T>(
   source: string,
@@ -47,7 +45,8 @@ export async function withBackup<T>(
     const hint = "give a backup, or the folder of a stopped server";
     throw new DataDirectoryError("a running server is using this folder", { hint });
   }
-  return withTemporary((directory) => copyFiles(source, directory, signal), use);
+  const fill = hasCompressedCopy(source) ? loadCompressedCopy : copyFiles;
+  return withTemporary((directory) => fill(source, directory, signal), use);
 }
 
 /**
@@ -75,15 +74,12 @@ export function withSiteBackup<T>(
   return withTemporary(fill, (backup) => use({ ...backup, cluster, parts: undefined }));
 }
 
-/** @param fill makes a store in an empty folder */
-async function withTemporary<T>(
+/** @param fill makes a store in a folder that does not exist yet */
+function withTemporary<T>(
   fill: (directory: string) => Promise<void>,
   use: (backup: OpenBackup) => Promise<T>,
 ): Promise<T> {
-  await removeAbandoned();
-  const directory = await mkdtemp(join(tmpdir(), `${COPY}${process.pid}-`));
-  const remove = (): Promise<void> => rm(directory, { recursive: true, force: true });
-  try {
+  return withTemporaryPath(async (directory, remove) => {
     await fill(directory);
     const store = await openDrained(directory);
     try {
@@ -98,12 +94,11 @@ async function withTemporary<T>(
     } finally {
       await store.close();
     }
-  } finally {
-    await remove();
-  }
+  });
 }
 
 async function copyFiles(source: string, target: string, signal: AbortSignal): Promise<void> {
+  await mkdir(target);
   for (const name of await readdir(source)) {
     signal.throwIfAborted();
     if (!(await stat(join(source, name))).isFile()) continue;
@@ -122,22 +117,5 @@ async function openDrained(directory: string): Promise<LmdbStore> {
     if (!(cause instanceof StoreDirectoryError)) throw cause;
     const hint = cause instanceof DirectoryNewerError ? cause.hint : "use another backup";
     throw new DataDirectoryError(cause.problem, { cause, hint });
-  }
-}
-
-/** Removes the copies of processes that were killed while they made them. */
-async function removeAbandoned(): Promise<void> {
-  for (const name of await readdir(tmpdir()).catch(() => [])) {
-    if (!name.startsWith(COPY) || isRunning(Number.parseInt(name.slice(COPY.length), 10))) continue;
-    // It may be another user's.
-    await rm(join(tmpdir(), name), { recursive: true, force: true }).catch(() => undefined);
-  }
-}
-
-function isRunning(pid: number): boolean {
-  try {
-    return process.kill(pid, 0);
-  } catch (error) {
-    return (error as NodeJS.ErrnoException).code !== "ESRCH";
   }
 }

@@ -8,9 +8,11 @@ import { readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { basename, join } from "node:path";
 import { membershipOf, type Replaced, type StoredMembership } from "@vclock/replica/internal";
 import { openLmdbStore, StoreDirectoryError } from "@vclock/store-lmdb";
+import { hasCompressedCopy, loadCompressedCopy } from "@vclock/store-lmdb/internal";
 import { DataDirectoryError, messageOf } from "../errors/errors.js";
 import { followLink, listSetAside, RESTORED } from "../incarnation/data-dir.js";
 import { giveTo, ownerOf } from "./owner.js";
+import { withTemporaryPath } from "./temporary.js";
 
 const NO_DATA = "it has no data";
 /**
@@ -24,9 +26,10 @@ export const MEMBERS_KEPT = "members kept\n";
 
 /** Never rejects. Opening a store replays its journal, and changes no key. */
 export async function readReplaced(path: string): Promise<Replaced> {
-  if (!existsSync(join(path, "data.mdb"))) return { path, problem: NO_DATA };
+  const isCompressed = hasCompressedCopy(path);
+  if (!isCompressed && !existsSync(join(path, "data.mdb"))) return { path, problem: NO_DATA };
   try {
-    const membership = await readStore(path);
+    const membership = await (isCompressed ? readCompressed(path) : readStore(path));
     return membership === undefined ? { path, problem: NO_DATA } : { path, membership };
   } catch (error) {
     const problem = error instanceof StoreDirectoryError ? error.problem : messageOf(error);
@@ -93,6 +96,13 @@ function readText(file: string): Promise<string | undefined> {
 
 function hasNoData(replaced: Replaced): boolean {
   return "problem" in replaced && replaced.problem === NO_DATA;
+}
+
+function readCompressed(backup: string): Promise<StoredMembership | undefined> {
+  return withTemporaryPath(async (directory) => {
+    await loadCompressedCopy(backup, directory);
+    return readStore(directory);
+  });
 }
 
 async function readStore(directory: string): Promise<StoredMembership | undefined> {

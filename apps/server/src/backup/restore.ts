@@ -7,12 +7,19 @@ import { chmod, copyFile, lstat, mkdir, readdir, rm, writeFile } from "node:fs/p
 import { dirname, join, resolve } from "node:path";
 import type { Store } from "@vclock/replica";
 import {
+  CopyError,
   DirectoryNewerError,
   isStoreOpen,
   openLmdbStore,
   StoreDirectoryError,
 } from "@vclock/store-lmdb";
-import { syncDirectory, syncFile } from "@vclock/store-lmdb/internal";
+import {
+  hasCompressedCopy,
+  INCOMPLETE,
+  loadCompressedCopy,
+  syncDirectory,
+  syncFile,
+} from "@vclock/store-lmdb/internal";
 import { renameWhenFree } from "@vclock/store-lmdb/internal/rename";
 import {
   followLink,
@@ -35,7 +42,7 @@ import {
 } from "./replaced.js";
 
 export interface RestoreTask {
-  /** The server's folder in the backup. */
+  /** The server's folder in the backup, compressed or not. */
   readonly source: string;
   /** The server's data directory. */
   readonly dataDir: string;
@@ -98,7 +105,8 @@ export async function restoreData(
   };
   const place = followLink(dataDir);
   const copied = place + UNFINISHED;
-  await rm(copied, { recursive: true, force: true });
+  for (const left of [copied, copied + INCOMPLETE])
+    await rm(left, { recursive: true, force: true });
   try {
     const old = await latestOf(dataDir);
     const owner = ownerOf(old);
@@ -180,10 +188,6 @@ async function keep(source: string, target: string, owner: Owner): Promise<void>
   await giveTo(owner, target);
 }
 
-/**
- * Copies only the content of the files. A copied link would let the server write into the backup,
- * and a copied mode could keep it from writing at all.
- */
 async function copyChecked(
   source: string,
   target: string,
@@ -193,23 +197,32 @@ async function copyChecked(
 ): Promise<void> {
   try {
     await makeParents(owner, target);
-    await mkdir(target, { mode: 0o700 });
-    for (const name of await readdir(source)) {
-      if (!statSync(join(source, name)).isFile()) continue;
-      await copyFile(join(source, name), join(target, name));
-      await chmod(join(target, name), 0o600);
-    }
-    if (!existsSync(join(target, "data.mdb"))) throw new Error("it has no data.mdb");
+    if (hasCompressedCopy(source)) await loadCompressedCopy(source, target);
+    else await copyFiles(source, target);
     await prepareStore(target, markers, owner, change);
   } catch (cause) {
-    const isBad = cause instanceof StoreDirectoryError;
-    const problem = isBad ? cause.problem : messageOf(cause);
+    const isBad = cause instanceof StoreDirectoryError || cause instanceof CopyError;
+    const problem = cause instanceof StoreDirectoryError ? cause.problem : messageOf(cause);
     const hint = cause instanceof DirectoryNewerError ? cause.hint : "use another backup";
     throw new DataDirectoryError(`cannot restore ${source}: ${problem}`, {
       cause,
       ...(isBad ? { hint } : {}),
     });
   }
+}
+
+/**
+ * Copies only the content of the files. A copied link would let the server write into the backup,
+ * and a copied mode could keep it from writing at all.
+ */
+async function copyFiles(source: string, target: string): Promise<void> {
+  await mkdir(target, { mode: 0o700 });
+  for (const name of await readdir(source)) {
+    if (!statSync(join(source, name)).isFile()) continue;
+    await copyFile(join(source, name), join(target, name));
+    await chmod(join(target, name), 0o600);
+  }
+  if (!existsSync(join(target, "data.mdb"))) throw new Error("it has no data.mdb");
 }
 
 /**

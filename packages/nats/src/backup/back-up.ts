@@ -33,14 +33,14 @@ const ARCHIVES_MAX = 3;
  * @throws {SiteError}, or an error of the file system
  */
 export async function backUpSite(
-  options: NatsOptions & { readonly site: string },
+  options: NatsOptions & { readonly site: string; readonly compress?: boolean },
   path: string,
 ): Promise<BackupSummary> {
   const name = checkName(options.site);
   const nats = await openNats(options, `vclock backup ${name}`, ARCHIVE_PING_MS);
   try {
     const site = await Site.find(nats, name, attemptsWithin());
-    const folder = new Folder(path);
+    const folder = new Folder(path, options.compress);
     await folder.create();
     const contents = await copy(nats, site, folder);
     await folder.complete(contents);
@@ -76,7 +76,8 @@ async function copy(nats: Nats, site: Site, folder: Folder): Promise<Contents> {
 async function copyLog(nats: Nats, log: Log, folder: Folder): Promise<SavedLog> {
   for (let count = 0; count < ARCHIVES_MAX; count++) {
     const { chunks, ...archived } = await archive(nats, log.stream);
-    const saved = await folder.write(log.stream, chunks);
+    // NATS has compressed the archive, and disconnects a reader that is slow.
+    const saved = await folder.writeAsIs(log.stream, chunks);
     const { state } = await attemptsWithin()(() => nats.manager.streams.info(log.stream));
     if (state.first_seq === archived.state.first_seq) return { ...log, ...archived, ...saved };
   }

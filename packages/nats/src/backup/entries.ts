@@ -75,7 +75,7 @@ export async function saveEntries(
   } finally {
     closeSync(file);
   }
-  return { format: 1, ...(await folder.describe(name)) };
+  return { format: 1, ...(await folder.adopt(name)) };
 }
 
 /** @throws ProtocolError */

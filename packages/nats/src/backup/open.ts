@@ -5,7 +5,7 @@ import { SiteOptionError } from "../errors.js";
 import { parseDescription } from "../names.js";
 import type { Carrier } from "./carry.js";
 import { savedEntries } from "./entries.js";
-import { type BackupSummary, Folder, summaryOf } from "./folder.js";
+import { type BackupSummary, Folder, summaryOf, uncompressedBytesOf } from "./folder.js";
 
 type ReadCopy = Carrier["readCopy"];
 
@@ -30,13 +30,16 @@ export async function openSiteBackup(path: string, readCopy: ReadCopy): Promise<
  * Compares all files with their checksums, and decodes the snapshots and the entries.
  * @throws {SiteOptionError}, and the errors of the decoders
  */
-export async function verifySiteBackup(path: string, readCopy: ReadCopy): Promise<BackupSummary> {
+export async function verifySiteBackup(
+  path: string,
+  readCopy: ReadCopy,
+): Promise<BackupSummary & { readonly uncompressedBytes: number | undefined }> {
   const folder = new Folder(path);
   const contents = await folder.verify();
   for (const { file } of contents.snapshots) for await (const _ of readCopy(folder.read(file)));
   for (const { entries } of contents.logs)
     if (entries?.format === 1) for await (const _ of savedEntries(folder, entries));
-  return summaryOf(contents);
+  return { ...summaryOf(contents), uncompressedBytes: uncompressedBytesOf(contents) };
 }
 
 function ofOtherRelease(path: string): SiteOptionError {

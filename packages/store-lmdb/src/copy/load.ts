@@ -20,7 +20,7 @@ import { readCopy } from "./format.js";
 import { verifyStore } from "./verify.js";
 
 /** Added to the name of a directory until its store is complete. */
-const INCOMPLETE = ".incomplete";
+export const INCOMPLETE = ".incomplete";
 
 /** What is written at once. Every write waits for the disk. */
 const WRITE_BYTES = 4 * 2 ** 20;
@@ -108,7 +108,7 @@ async function trim(path: string): Promise<void> {
 }
 
 /** Deletes the incomplete directory that a killed process has left. */
-async function clear(building: string): Promise<void> {
+export async function clear(building: string): Promise<void> {
   await makeDirectory(building);
   const hold = Hold.take(building);
   if (hold === undefined) throw new DirectoryHeldError(building, Hold.holderOf(building));

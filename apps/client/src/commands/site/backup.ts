@@ -4,7 +4,7 @@ import { byteCount } from "@vclock/toolkit/text";
 
 import { examples } from "../../cli/about.js";
 import { VcCommand } from "../../base/command.js";
-import { jsonFlag, requiredArg } from "../../base/flags.js";
+import { jsonFlag, requiredArg, toggle } from "../../base/flags.js";
 import { commandLine } from "../../cli/suggestions.js";
 import { BACKUP_EXITS, withBackups } from "../../site/backups.js";
 import { connectionFlags, connectionOf, siteFlag } from "../../site/connection.js";
@@ -23,7 +23,12 @@ export default class SiteBackup extends VcCommand {
   static override args = {
     folder: requiredArg("the folder for the backup: it must be new, or empty"),
   };
-  static override flags = { ...connectionFlags, ...siteFlag, ...jsonFlag };
+  static override flags = {
+    compress: toggle("save compressed files, which earlier releases cannot read"),
+    ...connectionFlags,
+    ...siteFlag,
+    ...jsonFlag,
+  };
 
   protected override changesFiles = true;
 
@@ -32,7 +37,7 @@ export default class SiteBackup extends VcCommand {
     const options = { ...connectionOf(flags.nats, this.settings(flags)), site: flags.site };
     const path = resolve(args.folder);
     const { site, id, bytes } = await withBackups("saved", ({ backUpSite }) =>
-      backUpSite(options, path),
+      backUpSite({ ...options, compress: flags.compress }, path),
     );
     const { err, call } = this.ui.view;
     this.print({
