@@ -5,6 +5,7 @@ import type { Benchmark } from "./benchmark.js";
 import { browser } from "./benchmarks/browser.js";
 import { catchUp } from "./benchmarks/catch-up.js";
 import { devices } from "./benchmarks/devices.js";
+import { increments } from "./benchmarks/increments.js";
 import { largeStore } from "./benchmarks/large-store.js";
 import { network } from "./benchmarks/network.js";
 import { presence } from "./benchmarks/presence.js";
@@ -22,6 +23,7 @@ import { year } from "./benchmarks/year.js";
 
 export const BENCHMARKS: readonly Benchmark[] = [
   systems,
+  increments,
   largeStore,
   storage,
   slowDisk,
