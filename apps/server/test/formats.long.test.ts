@@ -1,5 +1,5 @@
 /** SPEC.md R-19, on real disks: an operator chooses when the format of the data rises. */
-import { readFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { connectSite } from "@vclock/nats";
 import { FORMAT_MAX } from "@vclock/replica/inspect";
@@ -59,6 +59,43 @@ it("a cluster keeps its format until the last server lets go, and logs the chang
   ]);
 });
 
+const TITLE = `${encodeURIComponent("todos/{17}/title")}?consistency=all`;
+
+it("records are packed once no server holds format 6", async () => {
+  const optionsFor = (name: string) => (name === "s2" ? { holdFormat: 6 } : {});
+  const cluster = await TestCluster.start(2, { onDisk: true, optionsFor });
+  const formatsAfterUpdate = async (): Promise<unknown[]> => {
+    await waitFor("an update", async () => (await put(cluster.server("s1"), TITLE)).ok);
+    return ["s1", "s2"].map((name) => formatIn(cluster.dataDir(name)));
+  };
+  expect(await formatsAfterUpdate()).toEqual([4, 4]);
+  await cluster.stopOne("s2");
+  cluster.options = {};
+  await cluster.startOne("s2");
+  await cluster.ready();
+  expect(await formatsAfterUpdate()).toEqual([7, 7]);
+});
+
+it("a damaged value in a pack is fetched from another server (R-12)", async () => {
+  const cluster = await TestCluster.start(2, { onDisk: true });
+  const url = (path: string) =>
+    `http://127.0.0.1:${cluster.server("s1").adminPort}/v1/keys/${path}`;
+  const init = { method: "PUT", body: "oat milk" };
+  await waitFor("an update", async () => (await fetch(url(TITLE), init)).ok);
+  await cluster.stopOne("s1");
+  expect(formatIn(cluster.dataDir("s1"))).toBe(7);
+  const path = join(cluster.dataDir("s1") ?? "", "data.mdb");
+  writeFileSync(path, readFileSync(path, "latin1").replaceAll("oat milk", "cat milk"), "latin1");
+
+  const { log, lines } = collectLog("s1");
+  cluster.options = { log };
+  await cluster.startOne("s1");
+  const read = () => fetch(url(TITLE.replace("=all", "=one")));
+  await waitFor("the value", async () => (await read()).ok);
+  expect(await (await read()).text()).toContain("oat milk");
+  expect(JSON.stringify(lines)).toContain("damaged");
+});
+
 describe.skipIf(!hasNats)(`a site${skipped}`, () => {
   it("keeps its format until the last worker lets go", async () => {
     const site = await TestSite.start();
@@ -73,6 +110,19 @@ describe.skipIf(!hasNats)(`a site${skipped}`, () => {
     await startMember("w1", options);
     await waitFor("a receipt", async () => (await put(other, "k", WITH_ID)).ok, 30_000);
     await waitFor("format 5", () => formatIn(options.dataDir) === 5);
+  });
+
+  it.each([
+    [{}, 7],
+    [{ holdFormat: 6 }, 4],
+  ])("a worker with %j stores records in format %i", async (hold, format) => {
+    const site = await TestSite.start();
+    const options = await site.options("w1");
+    const worker = await startMember("w1", { ...options, ...hold });
+    await worker.untilServing();
+    await waitFor("an update", async () => (await put(worker, TITLE)).ok);
+    await worker.stop();
+    expect(formatIn(options.dataDir)).toBe(format);
   });
 
   it("takes no receipts while a worker of release 727507a runs", async () => {

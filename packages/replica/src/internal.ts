@@ -16,7 +16,7 @@ export { clockOfCopy, hasChangesIn, skipEntries } from "./site/trimming/lost-ent
 export { planEnd, type Repair, type SurvivingCopy } from "./site/trimming/lost-log.js";
 export { removable } from "./site/trimming/removable.js";
 export { lowestLimit } from "./state/format-limit.js";
-export { FORMATS } from "./state/layout/format.js";
+export { FORMATS, RECEIPTS } from "./state/layout/format.js";
 export { Table } from "./state/layout/keyspace.js";
 export { chargeOf } from "./state/usage.js";
 export { type ClockReply, Clocks, LOG_CLOCK } from "./time/clocks.js";

@@ -1,8 +1,11 @@
+import { RECEIPTS } from "@vclock/replica/internal";
 import { expect, it } from "vitest";
 
 import { bytes, text } from "../../test/support/model.js";
 import { indexKey } from "../../test/support/records.js";
 import { groupOf, isPackable } from "./groups.js";
+
+const RECEIPT = `${text(RECEIPTS)}writer/{0}`;
 
 // A store of format 7 loses its keys if one of these changes.
 it.each([
@@ -29,6 +32,8 @@ it.each([
   ["ctodos/{17}/title", "x".repeat(255), true],
   ["ctodos/{17}/title", "x".repeat(256), false],
   ["ccolor", "todos/{17}", false],
+  [`c${RECEIPT}`, "", false],
+  [indexKey(1), RECEIPT, false],
   [indexKey(1), "todos/{17}/title", true],
   [indexKey(1), "color", false],
 ])("pair %# is packable or not", (key, value, expected) => {

@@ -2,10 +2,10 @@
  * Which pairs share a pack: the keys of one record, and the index entries of 16 consecutive dots
  * that name such keys. A key alone decides its group, so finding its pack takes one look-up.
  *
- * These rules are part of format 7, and never change.
+ * The group of a key is part of format 7, and never changes.
  */
 import type { Range } from "@vclock/replica";
-import { Table } from "@vclock/replica/internal";
+import { RECEIPTS, Table } from "@vclock/replica/internal";
 
 import { copied } from "../copied.js";
 import { KEY_BYTES_MAX } from "../environment.js";
@@ -37,8 +37,8 @@ export function groupOf(key: Uint8Array): Uint8Array | undefined {
 /** Whether a pair goes into the pack of its group, if that has room. */
 export function isPackable(key: Uint8Array, value: Uint8Array): boolean {
   if (value.length > BYTES_MAX || !GROUPED_TABLES.includes(key[0] as number)) return false;
-  if (key[0] !== Table.versions) return headLength(key) !== undefined;
-  return headLength(value) !== undefined && dotLength(key) === key.length;
+  if (key[0] !== Table.versions) return isOfRecord(key, 1);
+  return isOfRecord(value, 0) && dotLength(key) === key.length;
 }
 
 /** The groups below a key that can have keys from there on, ascending. */
@@ -57,6 +57,16 @@ export function groupsAround(key: Uint8Array): Uint8Array[] {
 /** False only if no key of the range has a group. */
 export function mayHaveGroups({ from, to }: Range): boolean {
   return GROUPED_TABLES.some((table) => (from[0] ?? 0) <= table && table <= (to[0] ?? 0));
+}
+
+/**
+ * The receipts of a site look like the heads of records, but each would be alone in its pack.
+ *
+ * @param start where the user's key begins
+ */
+function isOfRecord(bytes: Uint8Array, start: number): boolean {
+  if (headLength(bytes) === undefined) return false;
+  return RECEIPTS.some((byte, at) => byte !== bytes[start + at]);
 }
 
 /** The length of a key that is a dot: a node id, a zero byte and a counter. */

@@ -24,7 +24,9 @@ function pairsIn(pack) {
 }
 
 it("has the bytes that every release with format 7 reads", () => {
-  expect(Buffer.from(packOf(PAIRS)).toString("hex")).toMatchInlineSnapshot(`"03017d00000d067d2f646f6e65030506077d2f7469746c6501000c40ddccab73313a31207472756520616e6e37643ccb322066616c7336d33814323a39206d696c6b20626f622148d82a03017d00000d067d2f646f6e65030506077d2f7469746c6501000c40ddccab001f"`);
+  expect(Buffer.from(packOf(PAIRS)).toString("hex")).toMatchInlineSnapshot(
+    `"03017d00000d067d2f646f6e65030506077d2f7469746c6501000c40ddccab73313a31207472756520616e6e37643ccb322066616c7336d33814323a39206d696c6b20626f622148d82a03017d00000d067d2f646f6e65030506077d2f7469746c6501000c40ddccab001f"`,
+  );
 });
 
 it("gives back its pairs, whatever their values have in common", () => {

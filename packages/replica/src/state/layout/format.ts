@@ -54,8 +54,8 @@ export const VALUE_FORMATS: Readonly<Record<Interpreted["type"], number>> = {
  */
 export const BATCHES_KEY: Uint8Array = textKey(Table.meta, "batches");
 
-/** A release without receipts would show them as keys. */
-const RECEIPTS = textKey(Table.containers, RECEIPTS_PREFIX).subarray(1);
+/** The start of their keys, in UTF-8. A release without receipts would show them as keys. */
+export const RECEIPTS: Uint8Array = textKey(Table.containers, RECEIPTS_PREFIX).subarray(1);
 
 /**
  * A release without these keys would give the owner and the members their rights back, and would
