@@ -15,6 +15,8 @@ export interface Benchmark {
    * again, as its baseline, names its absolute figures here, so that a load has only one figure.
    */
   readonly unpublished?: readonly string[];
+  /** It takes too long for a run of all benchmarks. */
+  readonly runsOnlyIfNamed?: boolean;
   readonly run: (run: Run) => Promise<Table>;
 }
 

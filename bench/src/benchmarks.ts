@@ -1,10 +1,11 @@
 /**
- * The table of benchmarks, in the order of RESULTS.md. `npm run bench` runs them all.
+ * The table of benchmarks, in the order of RESULTS.md.
  */
 import type { Benchmark } from "./benchmark.js";
 import { browser } from "./benchmarks/browser.js";
 import { catchUp } from "./benchmarks/catch-up.js";
 import { devices } from "./benchmarks/devices.js";
+import { growth } from "./benchmarks/growth.js";
 import { increments } from "./benchmarks/increments.js";
 import { largeStore } from "./benchmarks/large-store.js";
 import { network } from "./benchmarks/network.js";
@@ -26,6 +27,7 @@ export const BENCHMARKS: readonly Benchmark[] = [
   increments,
   largeStore,
   storage,
+  growth,
   slowDisk,
   scaling,
   catchUp,

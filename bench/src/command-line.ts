@@ -62,7 +62,7 @@ const FLAGS = {
   systems: option(text("NAMES"), "compare only these, such as vclock,etcd or vclock,yjs"),
   repetitions: option(COUNT, "repeat each measurement N times; figures are medians"),
   keys: option(COUNT, "keys in the store; of large-store, in the large ones"),
-  records: option(COUNT, "of storage: records in the store; default: 100000"),
+  records: option(COUNT, "of storage and growth: how many; default: 100000 and 2000000"),
   devices: option(COUNT, "of devices and workers: how many; default: 10000 and 2000"),
   cases: option(
     text("NAMES"),
@@ -127,7 +127,6 @@ export function wantedCases<Case>(
   });
 }
 
-/** @param benchmarks those that run when none is named, and `load` */
 export function help(
   benchmarks: readonly { readonly name: string; readonly title: string }[],
 ): string {
@@ -138,7 +137,7 @@ export function help(
   return [
     "Measures vclock, and compares it with other systems.",
     "\nUsage: npm run bench -- [BENCHMARK…] [FLAGS]\n",
-    "Without a name, all benchmarks except load run.\n",
+    "Without a name, all benchmarks except growth and load run.\n",
     ...benchmarks.map(({ name, title }) => line(name, title)),
     "\nFlags:",
     ...lines(FLAGS),

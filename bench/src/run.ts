@@ -63,7 +63,8 @@ function chosen(names: readonly string[]): readonly Benchmark[] {
     const all = known.map(({ name }) => name).join(", ");
     throw new UsageError(`Unknown benchmark "${unknown}". Use some of ${all}.`);
   }
-  return names.length === 0 ? BENCHMARKS : known.filter(({ name }) => names.includes(name));
+  if (names.length === 0) return BENCHMARKS.filter(({ runsOnlyIfNamed }) => !runsOnlyIfNamed);
+  return known.filter(({ name }) => names.includes(name));
 }
 
 async function measure(

@@ -1,7 +1,9 @@
-import { readdirSync, statSync } from "node:fs";
+/** Sizes of files. */
+import { closeSync, openSync, readdirSync, readSync, statSync } from "node:fs";
 import { join } from "node:path";
 
 const BLOCK_BYTES = 512;
+const ZERO_PAGE = Buffer.alloc(4_096);
 
 /** What the files in a folder take on the disk. Holes in a file do not count. */
 export function allocatedBytes(folder: string): number {
@@ -12,4 +14,18 @@ export function allocatedBytes(folder: string): number {
     bytes += blocks * BLOCK_BYTES;
   }
   return bytes;
+}
+
+/** The size of a store's data file, without the pages of zeros that it has reserved at its end. */
+export function usedBytes(dataDir: string): number {
+  const path = join(dataDir, "data.mdb");
+  const page = Buffer.alloc(ZERO_PAGE.length);
+  const file = openSync(path, "r");
+  let end = statSync(path).size;
+  for (; end >= page.length; end -= page.length) {
+    readSync(file, page, { position: end - page.length });
+    if (!page.equals(ZERO_PAGE)) break;
+  }
+  closeSync(file);
+  return end;
 }

@@ -1,5 +1,6 @@
 /** One server on disk, which end users fill with tasks, and which `vc` backs up. */
 import { execFile } from "node:child_process";
+import { rm } from "node:fs/promises";
 import { createRequire } from "node:module";
 import { dirname, join } from "node:path";
 import { promisify } from "node:util";
@@ -7,6 +8,7 @@ import { fieldKey, headKey } from "@vclock/protocol/internal";
 import { type Client, connect, type KeyUpdate } from "@vclock/sdk";
 import { LOOPBACK } from "@vclock/toolkit/ports";
 import type { Run } from "../benchmark.js";
+import type { SignIn } from "../devices/members.js";
 import { figure } from "../results/table.js";
 import { type EndUsers, endUsers } from "../systems/end-users.js";
 import { TIMEOUT_MS } from "../systems/system.js";
@@ -51,6 +53,29 @@ export class TaskServer {
     return this.#parts.cluster.dataDir(0);
   }
 
+  get pids(): readonly number[] {
+    return this.#parts.cluster.pids;
+  }
+
+  /** What a device of this user needs. */
+  signInOf(subject: string): SignIn {
+    const { cluster, users } = this.#parts;
+    return { servers: `ws://${cluster.httpAddresses[0]}`, token: users.tokenOf(ISSUER, subject) };
+  }
+
+  connect(subject: string): Promise<Client> {
+    const { cluster, users } = this.#parts;
+    const token = users.tokenOf(ISSUER, subject);
+    return connect({ servers: cluster.addresses, token, timeoutMs: TIMEOUT_MS });
+  }
+
+  async countKeys(): Promise<number> {
+    const client = await connect({ servers: this.#parts.cluster.addresses });
+    const { keys } = await client.status();
+    await client.close();
+    return keys;
+  }
+
   /** @returns the folder of the backup */
   async backUp(name: string, ...flags: string[]): Promise<string> {
     const { run, cluster, home } = this.#parts;
@@ -64,18 +89,32 @@ export class TaskServer {
     return this.#parts.cluster.stop();
   }
 
+  async kill(): Promise<void> {
+    await this.#parts.cluster.processes[0]?.kill();
+  }
+
+  /** Resolves when the server serves. */
+  async startAgain(): Promise<void> {
+    await this.#parts.cluster.startServer(0);
+    await this.#parts.cluster.untilServing();
+  }
+
+  /** Stops the server, and deletes its data folder. */
+  async loseData(): Promise<void> {
+    await this.stop();
+    await rm(this.dataDir, { recursive: true });
+  }
+
+  restore(backup: string): Promise<void> {
+    return this.#vc("restore", backup, "--data", this.#parts.home);
+  }
+
   /** The user's own settings must not reach `vc`, nor `vc` the user's files. */
   async #vc(...args: string[]): Promise<void> {
     const { cluster, home } = this.#parts;
     const server = ["--hosts", LOOPBACK, "--ports", portOf(cluster.addresses)];
     const options = { cwd: home, env: { HOME: home } };
     await promisify(execFile)(process.execPath, [VC, ...args, ...server], options);
-  }
-
-  #connect(subject: string): Promise<Client> {
-    const { cluster, users } = this.#parts;
-    const token = users.tokenOf(ISSUER, subject);
-    return connect({ servers: cluster.addresses, token, timeoutMs: TIMEOUT_MS });
   }
 
   async #fill(): Promise<void> {
@@ -101,7 +140,7 @@ export class TaskServer {
       await Promise.all(Array.from({ length: WRITES_IN_FLIGHT }, loop));
     };
     try {
-      for (const subject of tasks.users) clients.set(subject, await this.#connect(subject));
+      for (const subject of tasks.users) clients.set(subject, await this.connect(subject));
       for (const { prefix, members } of tasks.spaces) {
         const [owner = "", ...writers] = members;
         await update(

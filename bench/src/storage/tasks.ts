@@ -7,6 +7,9 @@ import { idAt, wordsOf } from "../year/projects.js";
 
 export const ISSUER = "app";
 export const MEMBERS_PER_SPACE = 3;
+export const TASKS_PER_SPACE = 1_000;
+/** The head, and six fields. */
+const KEYS_PER_TASK = 7;
 
 const STATUSES = ["open", "started", "blocked", "closed"] as const;
 const FIRST_MS = Date.UTC(2026, 0, 1);
@@ -64,6 +67,11 @@ export class Tasks {
 
   get count(): number {
     return this.spaces.length * this.perSpace;
+  }
+
+  /** With those that give the members their roles. An owner needs none. */
+  get keys(): number {
+    return this.count * KEYS_PER_TASK + this.spaces.length * (MEMBERS_PER_SPACE - 1);
   }
 
   /** All spaces grow at the same time, in random order. */
