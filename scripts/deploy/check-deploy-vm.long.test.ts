@@ -1,7 +1,7 @@
 // Runs the recipe of deploy/vm: its installer, a server with its settings, Caddy with its
 // Caddyfile, and its backup script. Only folders and ports differ.
 import { type ChildProcess, execFile, spawn, spawnSync } from "node:child_process";
-import { generateKeyPairSync, randomUUID } from "node:crypto";
+import { generateKeyPairSync, randomBytes, randomUUID } from "node:crypto";
 import { once } from "node:events";
 import * as fs from "node:fs";
 import type { IncomingMessage, OutgoingHttpHeaders } from "node:http";
@@ -199,6 +199,15 @@ describe.skipIf(!hasCaddy || process.platform !== "linux")(`behind Caddy${skippe
     return Number(/^vclock_last_backup_timestamp_seconds\S* (.*)/m.exec(await metrics.text())?.[1]);
   }
 
+  async function setValue(key: string, body: Uint8Array): Promise<void> {
+    const headers = {
+      authorization: `Bearer ${admin}`,
+      "content-type": "application/octet-stream",
+    };
+    const url = `http://${LOOPBACK}:${httpPort}/v1/keys/${key}`;
+    expect((await fetch(url, { method: "PUT", headers, body })).status).toBe(200);
+  }
+
   /** Changes one letter of the value of `marker`. */
   function damage(path: string): void {
     fs.writeFileSync(
@@ -220,14 +229,16 @@ describe.skipIf(!hasCaddy || process.platform !== "linux")(`behind Caddy${skippe
       fs.mkdirSync(join(disk, nameOf(year), "s1"), { recursive: true });
       fs.writeFileSync(join(disk, nameOf(year), "s1/data.mdb"), Buffer.alloc(bytes));
     };
-    const fillUp = (): void => {
+    const fillUp = (freeBytes = 0): void => {
       const { bavail, bsize } = fs.statfsSync(disk);
-      fs.appendFileSync(join(disk, "other"), Buffer.alloc(bavail * bsize));
+      fs.appendFileSync(join(disk, "other"), Buffer.alloc(bavail * bsize - freeBytes));
     };
 
     // A damaged backup, an empty folder, and a date from a wrong clock do not pass for the last.
     await sh(`vc update marker 'A MARKED VALUE'; vc backup "${join(dir, "intact")}"`);
     const savedAt = await lastBackupTime();
+    // The next backup is larger than these, although it is compressed.
+    await setValue("photo", randomBytes(300_000));
     for (const year of [2004, 2005, 2006, 2999])
       fs.cpSync(join(dir, "intact"), join(disk, nameOf(year)), { recursive: true });
     damage(join(disk, nameOf(2006), "s1/data.mdb"));
@@ -245,9 +256,18 @@ describe.skipIf(!hasCaddy || process.platform !== "linux")(`behind Caddy${skippe
     fillUp();
     const saved = /^saved (.*)/m.exec(await backUp())?.[1] ?? "";
     expect(fs.readdirSync(disk).slice(0, 2)).toEqual([2003, 2005].map(nameOf));
-    for (const file of [".", "access.json", "s1/data.mdb"])
+    for (const file of [".", "access.json", "s1/backup.br"])
       expect(fs.statSync(join(saved, file)).uid).toBe(1234);
     expect(await lastBackupTime()).toBeGreaterThan(savedAt);
+
+    // There is room for several compressed backups, but not for the server's data once more.
+    for (const key of ["a", "b", "c"]) await setValue(key, Buffer.alloc(900_000));
+    await backUp();
+    expect(fs.readdirSync(disk)[0]).toBe(nameOf(2003));
+    add(2002, 3_000_000);
+    fillUp(2_000_000);
+    await backUp();
+    expect(fs.readdirSync(disk)[0]).toBe(nameOf(2003));
   }, 180_000);
 
   it("keeps the newest backups, removes none after a failure, and restores one", async () => {
@@ -265,7 +285,7 @@ describe.skipIf(!hasCaddy || process.platform !== "linux")(`behind Caddy${skippe
 
     // The disk loses the end of the next backup.
     const faulty = fs.mkdtempSync(join(dir, "bin-"));
-    const wrapper = `"${dir}/vc" "$@" || exit\n[ "$1" != backup ] || truncate -s -4096 "$2/s1/data.mdb"`;
+    const wrapper = `"${dir}/vc" "$@" || exit\n[ "$1" != backup ] || truncate -s -1 "$2/s1/backup.br"`;
     fs.writeFileSync(join(faulty, "vc"), `#!/bin/sh\n${wrapper}\n`, { mode: 0o755 });
     const more = { BACKUPS_KEPT: "1", PATH: `${faulty}:${env["PATH"]}` };
     const damaged = sh(`"${root}/deploy/vm/vclock-backup" "${backups}"`, more);
@@ -307,6 +327,7 @@ it.runIf(natsVersion !== undefined && process.platform === "linux")(
     const saved = stdout.trim().replace("saved ", "");
     expect(fs.readdirSync(backups)).toEqual([saved.slice(backups.length + 1)]);
     expect(fs.readdirSync(saved)).toEqual(expect.arrayContaining(["access.json", "site.json"]));
+    expect(fs.readdirSync(saved)).toContain("VC_eu.entries.br");
   },
   60_000,
 );

@@ -19,23 +19,26 @@ beforeEach(() => {
   return () => rmSync(dir, { recursive: true, force: true });
 });
 
-it("a restored server needs its access file", async () => {
-  const accessFile = join(dir, "access.json");
-  const added = await runCommand(["access add", "admin", "--all", "--access-file", accessFile]);
-  const dataDir = join(dir, "data/s1");
-  const server = await startTestServer({ dataDir, accessFile, admin: { port: 0 } });
-  const env = { VC_SERVERS: `s1=${server.address}`, VC_TOKEN: added.stdout.trim() };
-  const backup = ["backup", join(dir, "monday"), "--admin-ports", `${server.adminPort}`];
-  expect(await runCommand(backup, env)).toMatchObject({ code: 0 });
-  await server.stop();
+it.each([[[]], [["--compress"]]])(
+  "a restored server needs its access file: %j",
+  async (flags: string[]) => {
+    const accessFile = join(dir, "access.json");
+    const added = await runCommand(["access add", "admin", "--all", "--access-file", accessFile]);
+    const dataDir = join(dir, "data/s1");
+    const server = await startTestServer({ dataDir, accessFile, admin: { port: 0 } });
+    const env = { VC_SERVERS: `s1=${server.address}`, VC_TOKEN: added.stdout.trim() };
+    const backup = ["backup", join(dir, "monday"), "--admin-ports", `${server.adminPort}`];
+    expect(await runCommand([...backup, ...flags], env)).toMatchObject({ code: 0 });
+    await server.stop();
 
-  symlinkSync(join(dir, "monday/s1"), join(dir, "latest"));
-  const restore = ["restore", join(dir, "latest"), "--data", join(dir, "new")];
-  expect(await runCommand(restore, env)).toMatchObject({ code: 0 });
-  await expect(startTestServer({ dataDir: join(dir, "new/s1") })).rejects.toThrow(
-    "was served with an access file",
-  );
-});
+    symlinkSync(join(dir, "monday/s1"), join(dir, "latest"));
+    const restore = ["restore", join(dir, "latest"), "--data", join(dir, "new")];
+    expect(await runCommand(restore, env)).toMatchObject({ code: 0 });
+    await expect(startTestServer({ dataDir: join(dir, "new/s1") })).rejects.toThrow(
+      "was served with an access file",
+    );
+  },
+);
 
 it.each([
   ["says that it is open", "false", { VC_TOKEN: `vc_${"a".repeat(43)}` }, false],

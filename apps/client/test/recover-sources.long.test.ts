@@ -49,7 +49,8 @@ it("shows the old and the live value of a key, and leaves a read-only backup as 
 it("reads the folders of earlier releases, with and without a journal", async () => {
   const site = await Recovery.start();
   await site.team.set("operator", { other: "key" });
-  for (const name of ["c742ba8-stopped", "c742ba8-killed", "727507a-killed", "727507a-backup"]) {
+  const backups = ["727507a-backup", "compressed-backup", "compressed-site-backup"];
+  for (const name of ["c742ba8-stopped", "c742ba8-killed", "727507a-killed", ...backups]) {
     const dir = unpacked(name);
     const before = contentOf(dir);
     await site.team.set("operator", { lunch: "garbled" });

@@ -5,6 +5,9 @@
  *
  *     update color blue; update gone x; delete gone; update lunch pizza; update lunch sushi --context none; update user '{…}' --parse
  *     add visits 5; add visits 2; update session token --ttl 36000d; add quota 3 --ttl 36000d; update brief soon --ttl 3s
+ *
+ * The two compressed backups, of a server and of a site, lack `brief`, and also have
+ * `update 'todos/{1}/title' milk`.
  */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -14,6 +17,7 @@ import { startTestServer } from "@vclock/server";
 import { restoreData } from "@vclock/server/backup";
 import { expect, it, onTestFinished, vi } from "vitest";
 
+import { runCommand } from "./support/in-process.js";
 import { unpacked } from "./support/released.js";
 
 async function serve(dataDir: string): Promise<Client> {
@@ -88,4 +92,22 @@ it.each([
   const client = await serve(dataDir);
   await expectPlainValues(client);
   if (format > 1) await expectCountersAndTtls(client);
+});
+
+it("a compressed backup is restored, in the format of its server", async () => {
+  const source = unpacked("compressed-backup");
+  const dataDir = join(source, "../data/s1");
+  await restoreData({ source, dataDir, others: [] }, () => undefined);
+  expect(formatIn(dataDir)).toBe(7);
+  const client = await serve(dataDir);
+  await expectPlainValues(client);
+  await expectCountersAndTtls(client);
+  expect(await client.get("todos/{1}/title")).toBe("milk");
+});
+
+it.each(["compressed-backup", "compressed-site-backup"])("%s is exported", async (name) => {
+  const { stdout } = await runCommand(["export", "--backup", unpacked(name)]);
+  const [, ...lines] = stdout.trim().split("\n");
+  const keys = lines.map((line) => JSON.parse(line).key);
+  expect(keys.join()).toBe("color,lunch,quota,session,todos/{1}/title,user,visits");
 });

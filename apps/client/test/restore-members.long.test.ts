@@ -117,7 +117,7 @@ function alone() {
     rmSync(backup, { recursive: true, force: true });
     await runCommand(["backup", backup, "--http-ports", httpPort], env);
   };
-  return { team, data, dataDir, backup, serving, restore, backUp };
+  return { team, data, dataDir, backup, env, serving, restore, backUp };
 }
 
 it("says when it cannot keep them, and can be repeated or told not to", async () => {
@@ -156,6 +156,23 @@ it("says when it cannot keep them, and can be repeated or told not to", async ()
   expect(damaged.stderr).toMatch(/Cannot take members from .*\nWarning: the members of spaces/);
 
   await restore("--members-from", latest);
+  await serving(() => expectCarried(team));
+}, 180_000);
+
+it("takes the members from a later backup, even if both are compressed", async () => {
+  const { team, dataDir, backup, env, serving, restore } = alone();
+  const later = join(team.dir, "later");
+  await serving(async (httpPort) => {
+    const flags = ["--compress", "--http-ports", httpPort];
+    await beforeBackup(team);
+    await justBeforeBackup(team);
+    await runCommand(["backup", backup, ...flags], env);
+    await afterBackup(team);
+    await runCommand(["backup", later, ...flags], env);
+  });
+  rmSync(dataDir, { recursive: true });
+  expect((await restore("--members-from", join(later, "s1"))).stdout).toContain("10 changes");
+  expect(readdirSync(join(later, "s1"))).toEqual(["backup.br", "protected"]);
   await serving(() => expectCarried(team));
 }, 180_000);
 
