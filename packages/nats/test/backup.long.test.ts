@@ -23,7 +23,7 @@ import { Worker } from "./support/worker.js";
 const PATIENT = { timeout: 120_000, interval: 200 };
 
 // oxlint-disable-next-line typescript/unbound-method -- called with its folder
-const { write } = Folder.prototype;
+const { writeAsIs } = Folder.prototype;
 
 interface Servers {
   readonly servers: string[];
@@ -77,11 +77,11 @@ async function addMegabytes({ servers }: Servers, count: number): Promise<void> 
 
 /** Calls `trim` whenever NATS has started to archive the log. */
 function whileArchived(trim: () => Promise<unknown>): void {
-  const writing = vi.spyOn(Folder.prototype, "write");
+  const writing = vi.spyOn(Folder.prototype, "writeAsIs");
   onTestFinished(() => writing.mockRestore());
   writing.mockImplementation(async function (this: Folder, file, chunks) {
     if (file === "VC_eu") await trim();
-    return write.call(this, file, chunks);
+    return writeAsIs.call(this, file, chunks);
   });
 }
 
@@ -181,7 +181,7 @@ describe.skipIf(natsVersion === undefined)(`a backup${skipped}`, { timeout: 300_
     const [dir, fresh] = [await backUp(await startSite()), await start()];
     await appendFile(join(dir, "VC_eu"), "x");
     await expect(restoreSite(fresh, dir)).rejects.toThrow("VC_eu is damaged");
-    await writeFile(join(dir, "site.json"), '{"format": 3}');
+    await writeFile(join(dir, "site.json"), '{"format": 99}');
     await expect(restoreSite(fresh, dir)).rejects.toThrow("unknown format");
     await rm(join(dir, "site.json"));
     await expect(restoreSite(fresh, dir)).rejects.toThrow("has no backup");
