@@ -2,7 +2,7 @@
 import { cpSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 
-import { DamagedValueError, StoreFullError } from "@vclock/replica";
+import { DamagedValueError, StoreFullError, type Batch } from "@vclock/replica";
 import { expect, it, onTestFinished, vi } from "vitest";
 
 import { verifyStore } from "../src/copy/verify.js";
@@ -11,7 +11,7 @@ import { Room } from "../src/room.js";
 import { Child, childProgram } from "./support/child.js";
 import { lastTransaction, usedBytes } from "./support/data-file.js";
 import { freshDirectory, freshDisk } from "./support/directory.js";
-import { bytes, follow, pairsIn, pairsOf } from "./support/model.js";
+import { bytes, follow, pairsIn, pairsOf, type Model } from "./support/model.js";
 import { generator, randomSeed } from "./support/random.js";
 import {
   compact,
@@ -29,20 +29,20 @@ const SEED = Number(process.env["VC_MODEL_SEED"] ?? randomSeed());
 /** Writes what the store has already. */
 const FIRST_RECORD = compact(records(0, 1));
 
-async function opened(directory) {
+async function opened(directory: string) {
   const store = await openLmdbStore({ directory });
   onTestFinished(() => store.close());
   return store;
 }
 
-async function convert(directory) {
+async function convert(directory: string) {
   const store = await opened(directory);
   await store.write(FIRST_RECORD);
   await store.converted;
   await store.close();
 }
 
-async function expectPairs(directory, model) {
+async function expectPairs(directory: string, model: Model) {
   const store = await opened(directory);
   expect(pairsIn(store)).toEqual(pairsOf(model));
   await store.close();
@@ -97,7 +97,7 @@ it("waits while the disk is full, and goes on when it has room", { timeout: 120_
   // New values take the room that the file has at its end.
   const filling = async () => {
     for (let n = 0; ; n++) {
-      const batch = { puts: [[bytes(`large ${n}`), Buffer.alloc(300_000, n)]], deletes: [] };
+      const batch: Batch = { puts: [[bytes(`large ${n}`), Buffer.alloc(300_000, n)]], deletes: [] };
       await store.write(batch);
       follow(model, batch);
     }

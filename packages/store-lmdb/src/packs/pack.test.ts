@@ -4,19 +4,21 @@ import { expect, it } from "vitest";
 import { bytes, text } from "../../test/support/model.js";
 import { decodePack, encodePack, isSound, memberOf, MEMBERS_MAX, soundValue } from "./pack.js";
 
+type Text = readonly [key: string, value: string];
+
 const GROUP = bytes("ctodos/{17}");
-const PAIRS = [
+const PAIRS: Text[] = [
   ["ctodos/{17}", "s1:1 true ann"],
   ["ctodos/{17}/done", "s1:2 false ann"],
   ["ctodos/{17}/title", "s2:9 milk bob"],
 ];
 
-function packOf(pairs) {
+function packOf(pairs: readonly Text[]) {
   const members = pairs.map(([key, value]) => memberOf(bytes(key), bytes(value)));
   return encodePack(GROUP, members);
 }
 
-function pairsIn(pack) {
+function pairsIn(pack: Uint8Array) {
   return decodePack(GROUP, pack)?.map((member) => {
     const value = soundValue(member);
     return [text(member.key), value && text(value)];
@@ -30,12 +32,12 @@ it("has the bytes that every release with format 7 reads", () => {
 });
 
 it("gives back its pairs, whatever their values have in common", () => {
-  const textOf = (maxLength) =>
+  const textOf = (maxLength: number) =>
     fc.string({ unit: fc.constantFrom("a", "b"), maxLength, size: "max" });
   const pair = fc.tuple(textOf(254), fc.oneof(textOf(4), textOf(255)));
   fc.assert(
     fc.property(fc.array(pair, { minLength: 1, maxLength: MEMBERS_MAX, size: "max" }), (named) => {
-      const pairs = named.map(([name, value]) => [text(GROUP) + name, value]);
+      const pairs = named.map(([name, value]): Text => [text(GROUP) + name, value]);
       expect(pairsIn(packOf(pairs))).toEqual(pairs);
       expect(isSound(GROUP, packOf(pairs))).toBe(true);
     }),
@@ -45,9 +47,9 @@ it("gives back its pairs, whatever their values have in common", () => {
 it("loses no key and changes no value, whichever bit is damaged", () => {
   for (let bit = 0; bit < 8 * packOf(PAIRS).length; bit++) {
     const pack = packOf(PAIRS);
-    pack[bit >> 3] ^= 1 << (bit & 7);
-    const found = pairsIn(pack);
-    const repaired = found.map(([key, value], at) => [key, value ?? PAIRS[at][1]]);
+    pack[bit >> 3]! ^= 1 << (bit & 7);
+    const found = pairsIn(pack)!;
+    const repaired = found.map(([key, value], at) => [key, value ?? PAIRS[at]![1]]);
     expect(repaired, `bit ${bit}`).toEqual(PAIRS);
     expect(isSound(GROUP, pack), `bit ${bit}`).toBe(false);
   }
@@ -55,8 +57,8 @@ it("loses no key and changes no value, whichever bit is damaged", () => {
 
 it("keeps a damaged value damaged when it is packed again", () => {
   const pack = packOf(PAIRS);
-  pack[text(pack).indexOf("milk")] ^= 1;
-  const again = encodePack(GROUP, decodePack(GROUP, pack).slice(1));
+  pack[text(pack).indexOf("milk")]! ^= 1;
+  const again = encodePack(GROUP, decodePack(GROUP, pack)!.slice(1));
   expect(pairsIn(again)).toEqual([PAIRS[1], ["ctodos/{17}/title", undefined]]);
 });
 

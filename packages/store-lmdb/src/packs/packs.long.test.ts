@@ -21,14 +21,14 @@ import { verifyStore } from "../copy/verify.js";
 import { DirectoryDamagedError } from "../errors.js";
 import { openLmdbStore } from "../open.js";
 
-async function opened(directory) {
+async function opened(directory: string) {
   const store = await openLmdbStore({ directory });
   onTestFinished(() => store.close());
   return store;
 }
 
 /** Replaces a text everywhere in the data file, also in its free pages. */
-function damage(directory, from, to) {
+function damage(directory: string, from: string, to: string) {
   const path = join(directory, "data.mdb");
   const content = readFileSync(path, "latin1");
   expect(content).toContain(from);
@@ -65,7 +65,7 @@ it.each([
     const stream = store.copy();
     const { value: header } = await stream.next();
     await stream.return();
-    expect(JSON.parse(text(header))).toEqual({
+    expect(JSON.parse(text(header!))).toEqual({
       format: "vclock-copy",
       seed: expect.any(Number),
       ...fields,
@@ -89,7 +89,7 @@ it("reports a damaged value of a pack until it is replaced, and reads the others
   await expect(verifyStore(directory)).rejects.toThrow(DirectoryDamagedError);
 
   const second = await opened(directory);
-  expect(text(second.get(bytes(other)))).toBe(model.get(other));
+  expect(text(second.get(bytes(other))!)).toBe(model.get(other));
   await second.write({ puts: [], deletes: [bytes(other)] });
   await second.close();
   model.delete(other);
@@ -99,7 +99,7 @@ it("reports a damaged value of a pack until it is replaced, and reads the others
     expect(read).toThrow(
       expect.objectContaining({ name: DamagedValueError.name, key: new Uint8Array(bytes(key)) }),
     );
-  await third.write({ puts: [[bytes(key), bytes(model.get(key))]], deletes: [] });
+  await third.write({ puts: [[bytes(key), bytes(model.get(key)!)]], deletes: [] });
   await third.close();
   await verifyStore(directory);
   expect(pairsIn(await opened(directory))).toEqual(pairsOf(model));
