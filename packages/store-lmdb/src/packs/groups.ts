@@ -9,9 +9,7 @@ import { RECEIPTS, Table } from "@vclock/replica/internal";
 
 import { copied } from "../copied.js";
 import { KEY_BYTES_MAX } from "../environment.js";
-
-/** Sizes in a pack take one byte. A longer value would gain little. */
-const BYTES_MAX = 255;
+import { BYTES_MAX } from "./pack.js";
 
 /** The bits in which the last bytes of a group of index entries agree. */
 const INDEX_GROUP_BITS = 0xf0;

@@ -44,6 +44,13 @@ it("gives back its pairs, whatever their values have in common", () => {
   );
 });
 
+it("finds one member by its whole key", () => {
+  const find = (key: string) =>
+    decodePack(GROUP, packOf(PAIRS), bytes(key))?.map(({ value }) => text(value));
+  for (const [key, value] of PAIRS) expect(find(key)).toEqual([value]);
+  for (const name of ["/", "/don", "/done2", "/dune"]) expect(find(text(GROUP) + name)).toEqual([]);
+});
+
 it("loses no key and changes no value, whichever bit is damaged", () => {
   for (let bit = 0; bit < 8 * packOf(PAIRS).length; bit++) {
     const pack = packOf(PAIRS);

@@ -17,11 +17,14 @@
  * is why the list is there twice.
  */
 import { checksum } from "../checksum.js";
-import { arrayOf } from "../copied.js";
+import { arrayOf, copied } from "../copied.js";
 import { SEAL_BYTES, sealOf, storedSum, writeSum } from "../seal.js";
 
 /** A further pair of the group stays on its own. This bounds the cost of a read, and of damage. */
 export const MEMBERS_MAX = 32;
+
+/** Of a name or a value: sizes take one byte, and a longer value would gain little. */
+export const BYTES_MAX = 255;
 
 const ITEM_BYTES = 4;
 const LIST_LENGTH_BYTES = 2;
@@ -74,32 +77,68 @@ export function encodePack(group: Uint8Array, members: readonly Member[]): Uint8
   return pack.subarray(0, lengthAt + LIST_LENGTH_BYTES);
 }
 
-/** The members, ascending. `undefined` if both lists are damaged. */
-export function decodePack(group: Uint8Array, pack: Uint8Array): Member[] | undefined {
+/** Each value is built here from the one before it. */
+const lastValue = new Uint8Array(BYTES_MAX);
+
+/**
+ * The members, ascending. `undefined` if both lists are damaged.
+ *
+ * @param only a key of the group. The other members are then left out, which takes less time
+ */
+export function decodePack(
+  group: Uint8Array,
+  pack: Uint8Array,
+  only?: Uint8Array,
+): Member[] | undefined {
   const list = listAt(group, pack, 0) ?? listAt(group, pack, secondListAt(pack));
   if (list === undefined) return undefined;
-  const nameAt = group.length - 1;
-  const stem = group.subarray(0, nameAt);
   const members: Member[] = [];
   let body = list.length;
-  let before: Uint8Array = NOTHING;
-  for (let item = 1; members.length < (list[0] as number);) {
-    const nameBytes = list[item++] as number;
-    const key = arrayOf(nameAt + nameBytes);
-    key.set(stem);
-    copy(list, item, (item += nameBytes), key, nameAt);
+  let length = 0;
+  for (let item = 1; item < list.length - SEAL_BYTES;) {
+    const name = { from: item + 1, to: item + 1 + (list[item] as number) };
+    item = name.to;
     const start = list[item++] as number;
     const end = list[item++] as number;
     const middle = list[item++] as number;
-    const value = arrayOf(start + middle + end);
-    copy(before, 0, start, value, 0);
-    copy(pack, body, (body += middle), value, start);
-    copy(before, before.length - end, before.length, value, start + middle);
-    members.push({ key, value, sum: storedSum(pack, body) });
-    body += SEAL_BYTES;
-    before = value;
+    lastValue.copyWithin(start + middle, length - end, length);
+    copy(pack, body, body + middle, lastValue, start);
+    length = start + middle + end;
+    body += middle + SEAL_BYTES;
+    if (only !== undefined && !isNamed(only, group, list, name)) continue;
+    const key = only ?? keyOf(group, list, name);
+    members.push({
+      key,
+      value: copied(lastValue, 0, length),
+      sum: storedSum(pack, body - SEAL_BYTES),
+    });
   }
   return members;
+}
+
+/** Where a name is in the list. */
+interface Name {
+  readonly from: number;
+  readonly to: number;
+}
+
+function keyOf(group: Uint8Array, list: Uint8Array, { from, to }: Name): Uint8Array {
+  const key = arrayOf(group.length - 1 + to - from);
+  key.set(group);
+  copy(list, from, to, key, group.length - 1);
+  return key;
+}
+
+function isNamed(
+  key: Uint8Array,
+  group: Uint8Array,
+  list: Uint8Array,
+  { from, to }: Name,
+): boolean {
+  const offset = group.length - 1 - from;
+  let same = from;
+  while (same < to && list[same] === key[offset + same]) same++;
+  return same === to && key.length === offset + to;
 }
 
 /** Whether no byte of a pack is damaged. */

@@ -38,10 +38,7 @@ export class Packs {
 
   find(key: Uint8Array): Member | undefined {
     const group = groupOf(key);
-    if (group === undefined) return undefined;
-    const members = this.#membersOf(group);
-    const member = members[placeOf(members, key)];
-    return member !== undefined && compareKeys(member.key, key) === 0 ? member : undefined;
+    return group && this.#membersOf(group, key)[0];
   }
 
   /** The pairs of a range, ascending. @param alone those that are on their own */
@@ -71,23 +68,23 @@ export class Packs {
 
   /** Groups can lie within others, as records do within their space. */
   *#membersIn({ from, to }: Range): Generator<FoundPair, void> {
-    const isInside = ({ key }: Member): boolean =>
-      compareKeys(from, key) <= 0 && compareKeys(key, to) < 0;
+    const inside = (members: Member[]): Member[] =>
+      members.slice(placeOf(members, from), placeOf(members, to));
     /** Members of the groups so far that a later group may precede, ascending. */
     let waiting = groupsAround(from)
-      .flatMap((group) => this.#membersOf(group).filter(isInside))
+      .flatMap((group) => inside(this.#membersOf(group)))
       .sort(byKey);
     for (const [group, pack] of rowsIn(this.#rows, { from, to }, PACKS_AT_FIRST)) {
       for (const member of waiting.splice(0, placeOf(waiting, group))) yield found(member);
-      const members = decoded(group, pack).filter(isInside);
+      const members = inside(decoded(group, pack));
       waiting = waiting.length === 0 ? members : [...waiting, ...members].sort(byKey);
     }
     for (const member of waiting) yield found(member);
   }
 
-  #membersOf(group: Uint8Array): Member[] {
+  #membersOf(group: Uint8Array, only?: Uint8Array): Member[] {
     const pack = this.#rows.get(group);
-    return pack === undefined ? [] : decoded(group, pack);
+    return pack === undefined ? [] : decoded(group, pack, only);
   }
 }
 
@@ -105,7 +102,8 @@ class Drafts {
   of(key: Uint8Array): Draft | undefined {
     const group = groupOf(key);
     if (group === undefined) return undefined;
-    if (this.#last !== undefined && compareKeys(this.#last.group, group) === 0) return this.#last;
+    if (this.#last !== undefined && Buffer.compare(this.#last.group, group) === 0)
+      return this.#last;
     const name = keyText(group);
     this.#last = this.#byGroup.get(name) ?? { group, members: this.read(group), isChanged: false };
     this.#byGroup.set(name, this.#last);
@@ -129,14 +127,14 @@ function remove(draft: Draft | undefined, key: Uint8Array): boolean {
   if (draft === undefined) return false;
   const at = placeOf(draft.members, key);
   const member = draft.members[at];
-  if (member === undefined || compareKeys(member.key, key) !== 0) return false;
+  if (member === undefined || Buffer.compare(member.key, key) !== 0) return false;
   draft.members.splice(at, 1);
   draft.isChanged = true;
   return true;
 }
 
-function decoded(group: Uint8Array, pack: Uint8Array): Member[] {
-  const members = decodePack(group, pack);
+function decoded(group: Uint8Array, pack: Uint8Array, only?: Uint8Array): Member[] {
+  const members = decodePack(group, pack, only);
   if (members !== undefined) return members;
   throw new StoreDamagedError(`the pack ${Buffer.from(group).toString("hex")} is damaged`);
 }
@@ -150,7 +148,7 @@ function placeOf(members: readonly Member[], key: Uint8Array): number {
   let low = 0;
   for (let high = members.length; low < high;) {
     const middle = (low + high) >> 1;
-    if (compareKeys((members[middle] as Member).key, key) < 0) low = middle + 1;
+    if (Buffer.compare((members[middle] as Member).key, key) < 0) low = middle + 1;
     else high = middle;
   }
   return low;
@@ -159,7 +157,7 @@ function placeOf(members: readonly Member[], key: Uint8Array): number {
 function* merged(a: Iterator<FoundPair, void>, b: Iterable<FoundPair>): Generator<FoundPair, void> {
   let next = a.next();
   for (const pair of b) {
-    for (; next.done !== true && compareKeys(next.value[0], pair[0]) < 0; next = a.next())
+    for (; next.done !== true && Buffer.compare(next.value[0], pair[0]) < 0; next = a.next())
       yield next.value;
     yield pair;
   }
@@ -167,9 +165,5 @@ function* merged(a: Iterator<FoundPair, void>, b: Iterable<FoundPair>): Generato
 }
 
 function byKey(a: Member, b: Member): number {
-  return compareKeys(a.key, b.key);
-}
-
-function compareKeys(a: Uint8Array, b: Uint8Array): number {
-  return Buffer.compare(a, b);
+  return Buffer.compare(a.key, b.key);
 }
