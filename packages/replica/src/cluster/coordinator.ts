@@ -15,7 +15,7 @@ import type { Core } from "../state/core.js";
 import type { Members } from "../members/members.js";
 import type { Operations } from "./transfer/operations.js";
 import { stampedLike } from "../values/stamp.js";
-import { partValue, rememberPart } from "../values/stored-value.js";
+import { partValue } from "../values/stored-value.js";
 import type { Change } from "../requests/changes-of.js";
 import { roomFor } from "../requests/limits.js";
 import type { Coordinated, Excess } from "../requests/outcome.js";
@@ -175,8 +175,6 @@ export class Coordinator {
     const value = author === undefined ? stampedLike(part, before) : part;
     const outcome = this.coordinate(key, value, next.context, author, before);
     if ("code" in outcome) return outcome;
-    const stored = outcome.container.find(({ dot }) => dot === outcome.dot);
-    if (stored !== undefined) rememberPart(stored.value, next.part, next.expiry);
     // The reply shows the sum, so its context covers all of it: an update with this context
     // replaces the counter.
     return { ...outcome, context: contextOf(outcome.container) };

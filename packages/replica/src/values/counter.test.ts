@@ -3,6 +3,7 @@ import { nodeId } from "@vclock/clock";
 import { describe, expect, it } from "vitest";
 import { afterAddition, type StoredPart, total } from "./counter.js";
 import { isMark, withoutOld } from "./kept-names.js";
+import { Names } from "./names.js";
 import type { Part } from "./stored-value.js";
 
 function stored(node: string, part: Part): StoredPart {
@@ -69,7 +70,7 @@ it("a server that is back ends what a part of an earlier release kept for it", (
   let names: ReadonlyMap<string, number> = new Map([["away~\ts2", 0], ...old]);
   const add = (before: number, last: number): number => {
     const kept = { newest: 256, afterMark: 512, before, seen: new Map([["s2", last]]) };
-    names = withoutOld(new Map([...names, [`new ${before}`, 1]]), () => false, kept);
+    names = withoutOld(Names.of([...names, [`new ${before}`, 1]]).copy(), () => false, kept);
     return [...names.keys()].filter((name) => !isMark(name)).length;
   };
   expect([add(400, -1), add(401, 401), add(402, 402)]).toEqual([301, 302, 256]);

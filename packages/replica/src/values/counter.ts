@@ -9,6 +9,7 @@ import { formatDot, type NodeId } from "@vclock/clock";
 import type { Addition, Value, Version } from "@vclock/protocol";
 import { unpacked } from "@vclock/protocol/internal";
 import { isMark, type NamesKept, RETRIED, withoutOld } from "./kept-names.js";
+import { Names } from "./names.js";
 import { bare } from "./stamp.js";
 import { type Expiry, interpret, type Part } from "./stored-value.js";
 
@@ -71,25 +72,14 @@ export function expiryOfParts(parts: readonly StoredPart[]): Expiry | undefined 
   return expiries.reduce((a, b) => (a.atMs <= b.atMs ? a : b));
 }
 
-/** With more names, it costs less to search a part than to copy them. */
-const COPIED_NAMES_MAX = 32;
-
 /** The sum of all parts. What is named in several of them counts once. */
 export function total(parts: readonly Pick<StoredPart, "name" | "part">[]): number {
   if (parts.length < 2) return parts[0]?.part.sum ?? 0;
-  const counted = new Set(parts.map(({ name }) => name));
-  const long: Part["recent"][] = [];
+  const owners = Names.of(parts.map(({ name }) => [name, 0]));
+  const repeats = Names.repeats([owners, ...parts.map(({ part }) => Names.of(part.recent))]);
   let sum = 0;
-  for (const { part } of parts) {
-    const { recent } = part;
-    const isLong = recent.size > COPIED_NAMES_MAX;
-    sum += part.sum;
-    for (const id of recent.keys()) {
-      if (counted.has(id) || long.some((names) => names.has(id))) sum -= recent.get(id) as number;
-      if (!isLong) counted.add(id);
-    }
-    if (isLong) long.push(recent);
-  }
+  for (const { part } of parts) sum += part.sum;
+  for (const [, amount] of repeats) sum -= amount;
   return sum;
 }
 
@@ -120,7 +110,7 @@ export function afterAddition(
     // If two servers have counted an increment, the one with the greater id subtracts it. That is
     // always the same server, because ids start with the server's name.
     if (version.dot.node > node) continue;
-    for (const repeated of part.recent.keys()) {
+    for (const [repeated] of Names.repeats([recent, Names.of(part.recent)])) {
       const twice = recent.get(repeated) ?? 0;
       if (twice === 0) continue;
       sum -= twice;
@@ -145,9 +135,9 @@ export function afterAddition(
  * one. The order of the former parts is unknown, so their increments are ordered by their distance
  * from the end of their own part.
  */
-function recentOf(parts: readonly StoredPart[], node: NodeId): Map<string, number> {
+function recentOf(parts: readonly StoredPart[], node: NodeId): Names {
   const [first] = parts;
-  if (parts.length === 1 && first?.name === node) return new Map(first.part.recent);
+  if (parts.length === 1 && first?.name === node) return Names.of(first.part.recent).copy();
   const named = parts.flatMap(({ name, part }) => {
     // Drop the marks of former ids, because they refer to the operations of those ids.
     const names = [...part.recent].filter(([id]) => name === node || !isMark(id));
@@ -164,7 +154,7 @@ function recentOf(parts: readonly StoredPart[], node: NodeId): Map<string, numbe
     recent.delete(id);
     recent.set(id, amount);
   }
-  return recent;
+  return Names.of(recent).copy();
 }
 
 /** What a part has beside the increments that it names. */

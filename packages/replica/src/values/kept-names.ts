@@ -7,6 +7,7 @@
  *
  * @see SPEC.md R-15
  */
+import { Names } from "./names.js";
 
 export interface NamesKept {
   /** How many of the newest names to keep. */
@@ -47,30 +48,30 @@ export function mayHaveForgotten(
   names: ReadonlyMap<string, number>,
   { newest }: NamesKept,
 ): boolean {
-  return names.size >= newest || [...names.keys()].some(isMark);
+  return names.size >= newest || Names.of(names).startingWith(MARK).size > 0;
 }
 
 /**
  * Drops the names that are no longer needed.
  *
- * @param names is modified, and must not be used afterwards. Copying it would cost more than the
- *   rest of this function
+ * @param names is modified, and must not be used afterwards
  * @param isNeeded whether a name must be kept regardless of its age
  */
 export function withoutOld(
-  names: Map<string, number>,
+  names: Names,
   isNeeded: (name: string) => boolean,
   { newest, afterMark, before, seen }: NamesKept,
-): ReadonlyMap<string, number> {
+): Names {
   if (names.size <= newest) return names;
-  const all = [...names.keys()];
-  const marks = all.filter(isMark);
+  const last = names.nameAt(names.size - 1);
+  const markAt = names.startingWith(MARK);
+  const marks = [...markAt.values()];
   const staying = new Set<string>();
   const first: [string, number][] = [];
   const next: string[] = [];
-  for (const [server, last] of seen) {
+  for (const [server, lastSeen] of seen) {
     const own = marks.filter((mark) => mark.split("\t")[1] === server);
-    const passed = own.findLastIndex((mark) => Number(mark.split("\t")[2] ?? 0) <= last);
+    const passed = own.findLastIndex((mark) => Number(mark.split("\t")[2] ?? 0) <= lastSeen);
     for (const mark of own.slice(Math.max(0, passed))) staying.add(mark);
     if (own.length === 0) first.push([`${MARK}${server}\t0`, 0]);
     if (passed === own.length - 1) next.push(`${MARK}${server}\t${before}`);
@@ -79,17 +80,21 @@ export function withoutOld(
   let left = first.length > 0 ? afterMark : 0;
   const stays = (name: string): boolean =>
     name.startsWith(RETRIED) || names.has(RETRIED + name) || isNeeded(name);
-  for (const name of all) {
-    if (excess <= 0) break;
-    if (staying.has(name)) left = afterMark;
-    else if (!isMark(name) && excess-- > 0 && left-- <= 0 && !stays(name)) names.delete(name);
+  const old: string[] = [];
+  for (let at = 0; excess > 0; at++) {
+    const mark = markAt.get(at);
+    if (mark !== undefined && staying.has(mark)) left = afterMark;
+    if (mark !== undefined) continue;
+    excess--;
+    if (left-- <= 0) old.push(names.nameAt(at));
   }
+  for (const name of old) if (!stays(name)) names.delete(name);
   for (const mark of marks) if (!staying.has(mark)) names.delete(mark);
-  const kept = first.length === 0 ? names : new Map([...first, ...names]);
+  const kept = first.length === 0 ? names : Names.of([...first, ...names]).copy();
   // The next marks come before the newest name.
-  const last = all.at(-1) as string;
   const amount = kept.get(last);
   kept.delete(last);
   for (const mark of next) kept.set(mark, 0);
-  return amount === undefined ? kept : kept.set(last, amount);
+  if (amount !== undefined) kept.set(last, amount);
+  return kept;
 }

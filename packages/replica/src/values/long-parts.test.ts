@@ -1,14 +1,15 @@
 /** SPEC.md R-15: the shortcuts for parts with many names give what the plain rules give. */
-import { pack, type Value } from "@vclock/protocol";
+import { pack } from "@vclock/protocol";
 import { RESERVED_MARK, RESERVED_TAG } from "@vclock/protocol/internal";
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import { total } from "./counter.js";
 import { isMark, type NamesKept, RETRIED, withoutOld } from "./kept-names.js";
+import { Names } from "./names.js";
 import { stamped } from "./stamp.js";
 import { interpret, partValue } from "./stored-value.js";
 
-type Names = ReadonlyMap<string, number>;
+type Amounts = ReadonlyMap<string, number>;
 
 const server = fc.constantFrom("s1", "s2", "s3");
 const id = fc.nat(80).map((n) => `id ${n}`);
@@ -19,12 +20,16 @@ const name = fc.oneof(
   fc.tuple(server, fc.nat(4)).map(([each, before]) => `away~\t${each}\t${before}`),
   server,
 );
-const names = (maxLength: number): fc.Arbitrary<Names> =>
+const names = (maxLength: number): fc.Arbitrary<Amounts> =>
   fc
     .array(fc.tuple(name, fc.integer({ min: -9, max: 9 })), { maxLength, size: "max" })
     .map((entries) => new Map(entries));
 
-function plainWithoutOld(all: Names, isNeeded: (name: string) => boolean, rule: NamesKept): Names {
+function plainWithoutOld(
+  all: Amounts,
+  isNeeded: (name: string) => boolean,
+  rule: NamesKept,
+): Amounts {
   const { newest, afterMark, before, seen } = rule;
   if (all.size <= newest) return all;
   const marks = [...all.keys()].filter(isMark);
@@ -61,7 +66,7 @@ it("forgets in place what a copy would leave out, and keeps the order", () => {
     const all = new Map([...given].map(([each, amount]) => [each, isMark(each) ? 0 : amount]));
     const isNeeded = (each: string): boolean => needed.has(each);
     const expected = [...plainWithoutOld(all, isNeeded, rule)];
-    expect([...withoutOld(new Map(all), isNeeded, rule)]).toEqual(expected);
+    expect([...withoutOld(Names.of(all).copy(), isNeeded, rule)]).toEqual(expected);
   });
   fc.assert(property, { numRuns: 2_000 });
 });
@@ -97,19 +102,10 @@ it("writes the released bytes, and reads them back with numbers of any size", ()
     const packed = pack([at?.atMs ?? null, at?.ttlMs ?? null, sum, [...recent].flat()]);
     expect(value.bytes).toEqual(Uint8Array.from([...RESERVED_MARK, ...packed]));
     const found = interpret(has ? stamped(value, 1_000, "ann") : value);
-    expect(found).toEqual({ type: "part", expiry: at, part: { sum, recent } });
+    expect(found).toMatchObject({ type: "part", expiry: at, part: { sum } });
+    expect(found?.type === "part" && [...found.part.recent]).toEqual([...recent]);
   });
   fc.assert(property, { numRuns: 60 });
-});
-
-it("reads the names of a long part again after many others", () => {
-  const long = (sum: number): Value => {
-    const recent = new Map(Array.from({ length: 100 }, (_, i) => [`increment ${sum} ${i}`, 1]));
-    return partValue({ sum, recent }, undefined);
-  };
-  const parts = Array.from({ length: 200 }, (_, sum) => interpret(long(sum)));
-  for (const [sum, found] of [...parts.entries(), ...parts.entries()])
-    expect(found?.type === "part" && found.part.recent.get(`increment ${sum} 99`)).toBe(1);
 });
 
 it("takes a long value for an ordinary one if it does not start like a part", () => {

@@ -17,6 +17,7 @@ import type { Container } from "../../state/container.js";
 import type { Core } from "../../state/core.js";
 import { expiryOfParts, partsOf, type StoredPart } from "../../values/counter.js";
 import { type NamesKept, withoutOld } from "../../values/kept-names.js";
+import { Names } from "../../values/names.js";
 import { stampedLike } from "../../values/stamp.js";
 import { type Part, partValue } from "../../values/stored-value.js";
 import type { SiteCore } from "../core.js";
@@ -139,5 +140,6 @@ function needed(
   const others = names.filter(
     ([name]) => !/^(folded|settled) /.test(name) && !settled.has(SETTLED + name),
   );
-  return [...withoutOld(new Map(others), isElsewhere, kept), ...folded.slice(-FOLDED_NAMES_MAX)];
+  const recent = withoutOld(Names.of(new Map(others)).copy(), isElsewhere, kept);
+  return [...recent, ...folded.slice(-FOLDED_NAMES_MAX)];
 }
