@@ -9,4 +9,5 @@ export { readCopy, rewriteCopy } from "./copy/format.js";
 export { INCOMPLETE } from "./copy/load.js";
 export { verifyStore } from "./copy/verify.js";
 export { replaceFile, syncDirectory, syncFile } from "./files.js";
+export { diff } from "./journal/diff.js";
 export { isFull } from "./room.js";

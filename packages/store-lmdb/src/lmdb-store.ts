@@ -12,6 +12,7 @@ import { FORMATS } from "@vclock/replica/internal";
 import { Copying } from "./copy/copying.js";
 import { AFTER_ALL_KEYS, KEY_BYTES_MAX } from "./environment.js";
 import type { Journal } from "./journal/journal.js";
+import { isPatchable } from "./journal/patch.js";
 import type { LostBatch } from "./journal/record.js";
 import { withVersion, writeMarker, type Marker } from "./marker.js";
 import { Conversion } from "./packs/conversion.js";
@@ -211,7 +212,7 @@ export class LmdbStore implements Store {
 }
 
 function isSmallerIfCompact([key, value]: Pair): boolean {
-  return isPackable(key, value);
+  return isPackable(key, value) || isPatchable(value);
 }
 
 function checkKey({ length }: Uint8Array): void {

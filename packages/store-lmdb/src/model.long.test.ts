@@ -10,6 +10,7 @@ import { describe, expect, it, onTestFinished } from "vitest";
 
 import type { LmdbStore } from "./lmdb-store.js";
 import { openWith } from "./open.js";
+import { counterOf } from "../test/support/counters.js";
 import { freshDirectoryInMemory } from "../test/support/directory.js";
 import { generator, randomSeed } from "../test/support/random.js";
 import { bytes, follow, pairsIn, pairsOf, text, type Model } from "../test/support/model.js";
@@ -68,6 +69,11 @@ const DATA: readonly Data[] = [
     value: (random) => `${below(random, 1000)}`.repeat(below(random, 8)),
   },
   { name: "records", key: recordKey, value: recordValue },
+  {
+    name: "counters",
+    key: (random) => `a${below(random, 4)}`,
+    value: (random) => counterOf(below(random, 10), 55 + below(random, 30)),
+  },
 ];
 
 function randomBatch(random: Random, { key: randomKey, value }: Data, model: Model): Batch {
@@ -149,7 +155,7 @@ describe.each([8, 24, 64])("a store with segments of %i KiB", { timeout: 300_000
       }
     }
     expect(pairsIn(store)).toEqual(pairsOf(model));
-    expect(store.format).toBe(data.name === "records" ? 7 : 1);
+    expect(store.format).toBe(data.name === "plain keys" ? 1 : 7);
   });
 });
 

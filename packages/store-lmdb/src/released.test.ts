@@ -5,10 +5,11 @@ import { brotliDecompressSync } from "node:zlib";
 import { describe, expect, it } from "vitest";
 
 import { openLmdbStore } from "./open.js";
+import { incrementsOf, lastIncrement } from "../test/support/counters.js";
 import { freshDirectory } from "../test/support/directory.js";
 import { bytes, pairsIn } from "../test/support/model.js";
 
-/** A directory as the first released version left it. Each file is kept as base64 of Brotli. */
+/** A directory as an earlier version left it. Each file is kept as base64 of Brotli. */
 function releasedDirectory(name: string): string {
   const path = join(import.meta.dirname, "../testdata", `released-${name}.json`);
   const files = JSON.parse(readFileSync(path, "utf8")) as Record<string, string>;
@@ -36,4 +37,16 @@ describe("a directory of the first released version", () => {
     expect(pairsIn(again)).toEqual([...before.slice(1), ["plum", "blue"]]);
     await again.close();
   });
+});
+
+it("opens a killed store of format 7 with patches of counters in both segments", async () => {
+  const directory = releasedDirectory("killed-counters");
+  const store = await openLmdbStore({ directory });
+  expect([store.format, lastIncrement(store)]).toEqual([7, 19]);
+  await store.write(incrementsOf(20));
+  await store.close();
+
+  const again = await openLmdbStore({ directory });
+  expect(lastIncrement(again)).toBe(20);
+  await again.close();
 });

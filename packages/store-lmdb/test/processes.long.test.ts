@@ -5,6 +5,7 @@ import { isStoreOpen } from "../src/hold.js";
 import { openLmdbStore } from "../src/open.js";
 import { lastWhole } from "./support/batches.js";
 import { Child, childProgram } from "./support/child.js";
+import { lastIncrement } from "./support/counters.js";
 import { freshDirectory } from "./support/directory.js";
 
 const program = childProgram();
@@ -98,6 +99,24 @@ it("opens and writes where addresses have 39 bits", { timeout: 60_000 }, async (
   await writer.end();
 });
 
+/** Kills writers, and checks what each next one finds. Returns the last batch that was durable. */
+async function killWriters(start: () => Child): Promise<number> {
+  let durable = -1;
+  for (let round = 0; round < ROUNDS; round++) {
+    const writer = start();
+    // What the one before left behind when it was killed.
+    const found = (await writer.next("found"))["n"] as number;
+    expect(found, "the last batch of those found").toBeGreaterThanOrEqual(durable);
+    expect(found, "at most one batch was on its way").toBeLessThanOrEqual(durable + 1);
+    durable = found;
+    const stopAfter = durable + Math.floor(Math.random() * 100);
+    while (durable < stopAfter) durable = (await writer.next("durable"))["n"] as number;
+    await writer.kill();
+    for (const { n } of writer.lines) durable = n as number;
+  }
+  return durable;
+}
+
 describe("kill -9 while writing", { timeout: 120_000 }, () => {
   it.each([
     ["in segments of the usual size", []],
@@ -105,21 +124,17 @@ describe("kill -9 while writing", { timeout: 120_000 }, () => {
     ["in segments that are full after three, and two of three straight in LMDB", ["65536", "40"]],
   ])("loses no batch that was durable, and leaves none in part: %s", async (_, segmentBytes) => {
     const directory = freshDirectory();
-    let durable = -1;
-    for (let round = 0; round < ROUNDS; round++) {
-      const writer = run("write", directory, ...segmentBytes);
-      // What the one before left behind when it was killed.
-      const found = (await writer.next("found"))["n"] as number;
-      expect(found, "the last batch of those found").toBeGreaterThanOrEqual(durable);
-      expect(found, "at most one batch was on its way").toBeLessThanOrEqual(durable + 1);
-      durable = found;
-      const stopAfter = durable + Math.floor(Math.random() * 100);
-      while (durable < stopAfter) durable = (await writer.next("durable"))["n"] as number;
-      await writer.kill();
-      for (const { n } of writer.lines) durable = n as number;
-    }
+    const durable = await killWriters(() => run("write", directory, ...segmentBytes));
     const store = await openLmdbStore({ directory });
     expect(lastWhole(store)).toBeGreaterThanOrEqual(durable);
+    await store.close();
+  });
+
+  it("loses no increment of counters that the journal has as patches", async () => {
+    const directory = freshDirectory();
+    const durable = await killWriters(() => run("count", directory, "32768"));
+    const store = await openLmdbStore({ directory });
+    expect(lastIncrement(store)).toBeGreaterThanOrEqual(durable);
     await store.close();
   });
 });

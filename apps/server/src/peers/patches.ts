@@ -12,16 +12,13 @@ import type { Operation, PeerMessage, Plain, Value } from "@vclock/protocol";
 import { pack, PEER_FRAME_BYTES_MAX, ShapeError, unpack } from "@vclock/protocol";
 import { RESERVED_MARK, RESERVED_TAG, STAMPED } from "@vclock/protocol/internal";
 import { interpret } from "@vclock/replica/inspect";
+import { diff } from "@vclock/store-lmdb/internal";
 
 /** No stored value starts like this. */
 const START = Uint8Array.of(...RESERVED_MARK, 3);
 const KEYS_MAX = 256;
 const PART_BYTES_MIN = 256;
 const PART_BYTES_MAX = 65_536;
-/** A match is found by searching the base for this many bytes. */
-const PROBE_BYTES = 24;
-/** Each search can read the whole base. After so many, the rest is sent as it is. */
-const SEARCHES_MAX = 64;
 const NO_BASE = { counter: 0, bytes: Buffer.alloc(0) as Buffer };
 
 /** One direction of one connection. The sender calls `patch`, and the receiver `restore`. */
@@ -93,36 +90,6 @@ function isLongPart(value: Value): boolean {
 
 function isPatch({ tag, bytes }: Value): boolean {
   return tag === RESERVED_TAG && START.every((byte, at) => byte === bytes[at]);
-}
-
-/** Encodes the target as pieces: literal bytes, or the start and end of a range of the base. */
-function diff(base: Buffer, target: Uint8Array): Plain[] {
-  const pieces: Plain[] = [];
-  let done = 0;
-  for (let at = 0, left = SEARCHES_MAX; left > 0 && at + PROBE_BYTES <= target.length; left--) {
-    const start = base.indexOf(target.subarray(at, at + PROBE_BYTES));
-    if (start >= 0) {
-      const length = sharedLength(base.subarray(start), target.subarray(at));
-      pieces.push(target.subarray(done, at), [start, start + length]);
-      done = at += length;
-    } else at += PROBE_BYTES;
-  }
-  return [...pieces, target.subarray(done)];
-}
-
-/**
- * How many bytes at the start are equal. A binary search, because Node compares many times as fast
- * as a loop.
- */
-function sharedLength(a: Buffer, b: Uint8Array): number {
-  let equal = 0;
-  let most = Math.min(a.length, b.length);
-  while (equal < most) {
-    const end = Math.ceil((equal + most) / 2);
-    if (a.compare(b, equal, end, equal, end) === 0) equal = end;
-    else most = end - 1;
-  }
-  return equal;
 }
 
 function runOf(base: Buffer, piece: Plain): Uint8Array {

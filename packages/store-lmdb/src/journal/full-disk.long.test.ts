@@ -19,10 +19,11 @@ import { describe, expect, it } from "vitest";
 import type { LmdbStore } from "../lmdb-store.js";
 import { openWith } from "../open.js";
 import { batchOf, lastWhole } from "../../test/support/batches.js";
+import { counterOf, incrementsOf } from "../../test/support/counters.js";
 import { freshDirectory, freshDisk } from "../../test/support/directory.js";
 import { usedBytes } from "../../test/support/data-file.js";
 import { fullestSegments, type Segments } from "../../test/support/segments.js";
-import { bytes, pairsIn } from "../../test/support/model.js";
+import { bytes, follow, pairsIn, pairsOf, type Model } from "../../test/support/model.js";
 import { SEGMENT_FILES } from "./segment.js";
 
 const KIB = 1024;
@@ -98,6 +99,36 @@ describe("a full disk", { timeout: 60_000 }, () => {
     small.makeRoom();
     store = await openWith({ directory }, SEGMENT_BYTES);
     expect(pairsIn(store)).toHaveLength(5);
+    await store.close();
+  });
+
+  it("counts a counter that grows by patches as whole, so that LMDB has room for it", async () => {
+    const small = freshDisk("4m");
+    const directory = join(small.path, "store");
+    let store = await openWith({ directory }, SEGMENT_BYTES);
+    const model: Model = new Map();
+    const write = async (key: string, names: number): Promise<void> => {
+      const batch = {
+        ...incrementsOf(0),
+        puts: [[bytes(key), bytes(counterOf(0, names))] as const],
+      };
+      await store.write(batch);
+      follow(model, batch);
+    };
+    await write("first", 400);
+    small.fill();
+    const fill = async (): Promise<never> => {
+      for (let n = 0; ; n++)
+        for (const names of [400, 450, 499]) await write(`counter ${n}`, names);
+    };
+    await expect(fill()).rejects.toThrow(StoreFullError);
+    expect(model.size).toBeGreaterThan(2);
+    await store.close();
+
+    // A store opens without these files only if closing has brought everything into LMDB.
+    for (const name of SEGMENT_FILES) rmSync(join(directory, name));
+    store = await openWith({ directory }, SEGMENT_BYTES);
+    expect(pairsIn(store)).toEqual(pairsOf(model));
     await store.close();
   });
 

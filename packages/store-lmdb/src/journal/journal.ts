@@ -23,6 +23,7 @@ import { layered } from "./layers.js";
 import { RECORD_BYTES_MAX, RECORD_PUTS_MAX, recordBytes, type LostBatch } from "./record.js";
 import { NODE_EXTRA_BYTES } from "./overlay.js";
 import { grownBytes, LATE, paceOf, usualBytes } from "./pace.js";
+import { isPatchable } from "./patch.js";
 import { recover, resize, reuseOrMake } from "./recovery.js";
 import { HEADER_BYTES, type JournalFiles, type Segment } from "./segment.js";
 import { newSeed, statePair, type JournalState } from "./state.js";
@@ -246,7 +247,8 @@ export class Journal {
       // Does not block during a checkpoint's transaction, because the write may wait behind it at
       // the disk.
       const mayBlock = batch.mayBlock === true && this.#advancing === undefined;
-      await segment.append(batch, this.#last + 1, mayBlock);
+      const content = this.#tree.isCompact ? segment.withPatches(batch) : batch;
+      await segment.append(content, this.#last + 1, mayBlock);
     } catch (error) {
       // Copy-on-write file systems need room even to overwrite. A refused batch is wiped, so that
       // recovery cannot find it.
@@ -265,7 +267,9 @@ export class Journal {
   #goesToTree(batch: Batch, bytes: number): boolean {
     if (HEADER_BYTES + bytes > this.#segmentBytesMin) return true;
     if (batch.puts.length > RECORD_PUTS_MAX || bytes > RECORD_BYTES_MAX) return true;
-    return bytes > SHORT_BATCH_BYTES && this.#waitingBytes <= bytes;
+    if (bytes <= SHORT_BATCH_BYTES || this.#waitingBytes > bytes) return false;
+    // Counters change again soon, and a patch needs the former value in the journal.
+    return !(this.#tree.isCompact && batch.puts.some(([, value]) => isPatchable(value)));
   }
 
   /** The size of the smaller segment. They can differ, because they grow one after the other. */

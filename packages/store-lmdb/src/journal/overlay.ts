@@ -2,10 +2,14 @@
  * The result of a segment's batches by key: its newest value, or that it was deleted. Kept until
  * LMDB has it.
  *
- * Values are not copied; a position in the segment's image refers to them.
+ * Values are not copied; a position in the segment's image refers to them. Only a value that
+ * patches have changed is kept beside the image.
  */
+import { InvariantError } from "@vclock/replica";
+
 import { KeyOrder } from "./key-order.js";
 import { KeyTable, PREFETCHED_MAX } from "./key-table.js";
+import { isPatchable, patched, patchedBytesMax, patchOf } from "./patch.js";
 import { sortEntries } from "./sort-entries.js";
 import { visitRecord, type EntryVisitor, type RecordHead } from "./record.js";
 
@@ -33,6 +37,11 @@ export class Overlay implements EntryVisitor {
     valueEnds: new Int32Array(PREFETCHED_MAX),
     hashes: new Int32Array(PREFETCHED_MAX),
   };
+  /**
+   * The values that patches have changed, by where the last whole value of their key is in the
+   * image. Each is at the start of a buffer that is long enough for all later patches.
+   */
+  readonly #patched = new Map<number, Buffer>();
   #bytes = 0;
 
   /** @param image the segment's bytes. Records that were taken in must not change afterwards */
@@ -42,7 +51,7 @@ export class Overlay implements EntryVisitor {
     this.#order = new KeyOrder(this.#table, image);
   }
 
-  /** The bytes that its pairs take in LMDB, if pages are full. */
+  /** The bytes that its pairs take in LMDB at most, if pages are full. */
   get bytes(): number {
     return this.#bytes;
   }
@@ -57,24 +66,40 @@ export class Overlay implements EntryVisitor {
    * Returns the value, `null` if the key was deleted, or `undefined` if this segment has no entry
    * for it.
    *
-   * The value is a view of the segment: copy it if it is needed after the segment is cleared.
+   * The value is a view: copy it if it is needed after the segment takes a batch or is cleared.
    */
   get(key: Uint8Array): Uint8Array | null | undefined {
     const entry = this.#table.find(key);
     return entry < 0 ? undefined : this.value(entry);
   }
 
-  /** The value of an entry, as a view of the segment; `null` if the key was deleted. */
+  /** The value of an entry, as a view; `null` if the key was deleted. */
   value(entry: number): Uint8Array | null {
     const bytes = this.#table.valueBytes(entry);
     if (bytes < 0) return null;
+    const at = this.#table.valueAt(entry);
+    const changed = this.#patched.get(at);
+    if (changed !== undefined) return new Uint8Array(changed.buffer, 0, changed.length);
     const { buffer, byteOffset } = this.#image;
-    return new Uint8Array(buffer, byteOffset + this.#table.valueAt(entry), bytes);
+    return new Uint8Array(buffer, byteOffset + at, bytes);
+  }
+
+  /** A patch from a key's value here to its next one. `undefined` if that must be written whole. */
+  patchTo(key: Uint8Array, value: Uint8Array): Uint8Array | undefined {
+    const entry = isPatchable(value) ? this.#table.find(key) : -1;
+    if (entry < 0 || value.length > patchedBytesMax(this.#table.valueBytes(entry)))
+      return undefined;
+    return patchOf(this.#base(entry), value);
+  }
+
+  #base(entry: number): Buffer {
+    const at = this.#table.valueAt(entry);
+    return this.#patched.get(at) ?? this.#image.subarray(at, at + this.#table.valueBytes(entry));
   }
 
   /**
-   * The offset in this segment of the newest change to the key of another segment's entry;
-   * `undefined` if there is none.
+   * The offset in this segment of the newest whole value or delete of the key of another segment's
+   * entry; `undefined` if there is none.
    */
   placeOf(other: Overlay, entry: number): number | undefined {
     const found = this.#table.findLike(other.#table, entry);
@@ -122,6 +147,23 @@ export class Overlay implements EntryVisitor {
 
   delete(keyAt: number, keyEnd: number): void {
     this.put(keyAt, keyEnd, 0);
+  }
+
+  patch(keyAt: number, patchAt: number, patchEnd: number): void {
+    const entry = this.#table.find(this.#image.subarray(keyAt, patchAt));
+    if (entry < 0 || this.isDeleted(entry))
+      throw new InvariantError("the journal has a patch without the value that it changes");
+    const value = patched(this.#base(entry), this.#image.subarray(patchAt, patchEnd));
+    const at = this.#table.valueAt(entry);
+    let buffer = this.#patched.get(at)?.buffer;
+    if (buffer === undefined) {
+      const wholeBytes = this.#table.valueBytes(entry);
+      buffer = new ArrayBuffer(patchedBytesMax(wholeBytes));
+      this.#bytes += Math.max(0, buffer.byteLength - wholeBytes);
+    }
+    const kept = Buffer.from(buffer, 0, value.length);
+    kept.set(value);
+    this.#patched.set(at, kept);
   }
 
   put(keyAt: number, keyEnd: number, valueEnd: number): void {

@@ -12,6 +12,9 @@
  * | 26  | 2     | how many of the sectors that it lies in are all zeros                        |
  * | 28  | …     | puts: length of the key (2), of the value (4), key, value; then deletes: length of the key (2), key |
  *
+ * In a journal, a put can have a patch in place of its value (`patch.ts`). The highest bit of the
+ * value's length says so.
+ *
  * The head has a checksum of its own so that a length is known to be right before that many bytes
  * are looked at: clients choose what is in a payload, and could otherwise make a search for records
  * long.
@@ -47,6 +50,14 @@ export const RECORD_BYTES_MAX: number = (0xffff - 1) * ZERO_SECTOR.length;
 
 const TWO_TO_32 = 2 ** 32;
 
+/** Added to the length of a value that is a patch. */
+const IS_PATCH = 2 ** 31;
+
+/** What a record holds: a batch, in which some values may be patches. */
+export interface RecordContent extends Pick<Batch, "deletes"> {
+  readonly puts: readonly (readonly [key: Uint8Array, value: Uint8Array, isPatch?: boolean])[];
+}
+
 /** The parsed head of a record. */
 export interface RecordHead {
   /** Where it begins in its segment. */
@@ -60,6 +71,8 @@ export interface RecordHead {
 export interface EntryVisitor {
   put(keyAt: number, valueAt: number, valueEnd: number): void;
   delete(keyAt: number, keyEnd: number): void;
+  /** Left out where records have no patches. */
+  patch?(keyAt: number, patchAt: number, patchEnd: number): void;
 }
 
 /** Where the next record begins. */
@@ -83,14 +96,14 @@ export function recordBytes({ puts, deletes }: Batch): number {
 export function writeRecord(
   image: Buffer,
   at: number,
-  batch: Batch,
+  batch: RecordContent,
   number: number,
   seed: number,
 ): number {
   let end = at + HEAD_BYTES;
-  for (const [key, value] of batch.puts) {
+  for (const [key, value, isPatch] of batch.puts) {
     end = image.writeUInt16LE(key.length, end);
-    end = image.writeUInt32LE(value.length, end);
+    end = image.writeUInt32LE(isPatch === true ? IS_PATCH + value.length : value.length, end);
     image.set(key, end);
     end += key.length;
     image.set(value, end);
@@ -154,7 +167,7 @@ function keysOf(image: Buffer, head: RecordHead): readonly Uint8Array[] {
     keys.push(new Uint8Array(image.subarray(from, to)));
   };
   try {
-    visitRecord(image, head, { put: add, delete: add });
+    visitRecord(image, head, { put: add, delete: add, patch: add });
   } catch (error) {
     if (!(error instanceof RangeError)) throw error;
   }
@@ -194,8 +207,14 @@ export function visitRecord(image: Buffer, { at, bytes }: RecordHead, visitor: E
   for (let puts = image.readUInt16LE(at + PUTS_AT); puts > 0; puts--) {
     const keyAt = entryAt + 6;
     const valueAt = keyAt + image.readUInt16LE(entryAt);
-    entryAt = valueAt + image.readUInt32LE(entryAt + 2);
-    visitor.put(keyAt, valueAt, entryAt);
+    const length = image.readUInt32LE(entryAt + 2);
+    if (length >= IS_PATCH && visitor.patch !== undefined) {
+      entryAt = valueAt + length - IS_PATCH;
+      visitor.patch(keyAt, valueAt, entryAt);
+    } else {
+      entryAt = valueAt + length;
+      visitor.put(keyAt, valueAt, entryAt);
+    }
   }
   while (entryAt < end) {
     const keyAt = entryAt + 2;

@@ -21,6 +21,7 @@ import {
   findDamaged,
   writeRecord,
   type LostBatch,
+  type RecordContent,
   type RecordHead,
 } from "./record.js";
 
@@ -197,13 +198,24 @@ export class Segment {
     this.#header = header;
   }
 
+  /** The batch with patches in place of the values that gain from one. Append it next. */
+  withPatches({ puts, deletes }: Batch): RecordContent {
+    return {
+      puts: puts.map((put) => {
+        const patch = this.overlay.patchTo(put[0], put[1]);
+        return patch === undefined ? put : [put[0], patch, true];
+      }),
+      deletes,
+    };
+  }
+
   /**
    * Makes a batch durable, and then visible. If that fails, the next batch overwrites it.
    *
    * @param mayBlock whether this thread may wait for the disk
    * @throws errors of the file system; it is then unknown how much is on the disk
    */
-  async append(batch: Batch, number: number, mayBlock = false): Promise<void> {
+  async append(batch: RecordContent, number: number, mayBlock = false): Promise<void> {
     if (!this.isReady) await this.prepare();
     const at = this.#end;
     const bytes = writeRecord(this.#image, at, batch, number, this.#seed);

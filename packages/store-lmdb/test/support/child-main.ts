@@ -14,6 +14,7 @@ import { canMap, reserve } from "../../src/native.js";
 import { openLmdbStore, openWith } from "../../src/open.js";
 import { batchOf, lastWhole } from "./batches.js";
 import { compact, records } from "./records.js";
+import { incrementsOf, lastIncrement } from "./counters.js";
 
 const [command, directory = "", segmentBytes, absentKeys = "0"] = process.argv.slice(2);
 
@@ -53,6 +54,17 @@ async function writeForever(): Promise<void> {
     const { puts, deletes } = batchOf(n);
     const padded = n % 3 === 0 ? deletes : [...deletes, ...absent];
     await store.write({ puts, deletes: padded, mayBlock: n % 2 === 1 });
+    say({ event: "durable", n });
+  }
+}
+
+/** The same with increments of long counters. */
+async function countForever(): Promise<void> {
+  const store = await open();
+  const last = lastIncrement(store);
+  say({ event: "found", n: last });
+  for (let n = last + 1; ; n++) {
+    await store.write(incrementsOf(n));
     say({ event: "durable", n });
   }
 }
@@ -140,6 +152,7 @@ async function attempts(begin: (attempt: () => Promise<boolean>) => Promise<void
 const commands: Record<string, () => Promise<void>> = {
   open: openOnly,
   write: writeForever,
+  count: countForever,
   told: writeAsTold,
   copy: writeAfterCopying,
   copies: copyForever,

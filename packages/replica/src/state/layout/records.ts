@@ -12,9 +12,10 @@ import {
   type Version,
 } from "@vclock/protocol";
 import { MISSING } from "../container.js";
-import { singleVersion } from "./single-version.js";
+import { plainTag, singleVersion } from "./single-version.js";
 import { StoreDamagedError } from "../../errors.js";
 import type { MergeRule, MergeRules } from "../../values/merge-rules.js";
+import { interpret } from "../../values/stored-value.js";
 
 /**
  * The layout of the records in the table `meta`. A newer one is rejected. `format.ts` numbers the
@@ -133,6 +134,16 @@ export function decodeCarried(bytes: Uint8Array): CarriedVersion[] {
 /** The same with views on `bytes`. */
 export function viewCarried(bytes: Uint8Array): CarriedVersion[] {
   return carried(read(bytes));
+}
+
+/** Whether a record is the container of a counter. Accepts any bytes. */
+export function holdsCounter(record: Uint8Array): boolean {
+  if (plainTag(record) !== undefined) return false;
+  try {
+    return viewCarried(record).some(({ value }) => value && interpret(value)?.type === "part");
+  } catch {
+    return false;
+  }
 }
 
 /** The bytes of its values are views on what was decoded. */
