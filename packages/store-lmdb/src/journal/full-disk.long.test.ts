@@ -102,7 +102,7 @@ describe("a full disk", { timeout: 60_000 }, () => {
     await store.close();
   });
 
-  it("counts a counter that grows by patches as whole, so that LMDB has room for it", async () => {
+  it("brings all counters into LMDB that it took as patches", async () => {
     const small = freshDisk("4m");
     const directory = join(small.path, "store");
     let store = await openWith({ directory }, SEGMENT_BYTES);

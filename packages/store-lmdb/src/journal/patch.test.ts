@@ -1,5 +1,5 @@
 /** Long counters in the journal. A copy of an open store's directory is what a crash leaves. */
-import { cpSync, readFileSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 
 import type { Batch } from "@vclock/replica";
@@ -12,7 +12,7 @@ import { bytes, pairsIn, text } from "../../test/support/model.js";
 import { DirectoryDamagedError } from "../errors.js";
 import type { LmdbStore } from "../lmdb-store.js";
 import { openWith } from "../open.js";
-import { SEGMENT_FILES } from "./segment.js";
+import { Segment, SEGMENT_FILES } from "./segment.js";
 
 const SEGMENT_BYTES = 1024 * 1024;
 const RECORD_START = Buffer.from("\xf1vcj", "latin1");
@@ -81,6 +81,17 @@ it("writes a counter whole after a delete, and when it has grown by a quarter", 
   expect(pairsIn(store)).toEqual([]);
   expect([await isWhole(161), await isWhole(162)]).toEqual([true, false]);
   expect(pairsIn(await opened(crashed(store)))).toEqual([["counter", counterOf(0, 162)]]);
+});
+
+it("counts all bytes of a patched counter as waiting for room in LMDB", async () => {
+  const files = { directory: freshDirectoryInMemory(), storeId: "a store", seed: 1 };
+  mkdirSync(files.directory);
+  await Segment.make(files, 0, SEGMENT_BYTES);
+  const segment = (await Segment.open(files, 0)) as Segment;
+  onTestFinished(() => segment.close());
+  await segment.append(put(counterOf(0, 100)), 1);
+  await segment.append(segment.withPatches(put(counterOf(0, 124))), 2);
+  expect(segment.overlay.bytes).toBeGreaterThan(counterOf(0, 124).length);
 });
 
 it("takes a large batch of counters, so that the next one can be patches", async () => {
