@@ -10,6 +10,7 @@ import type { Tree } from "../tree.js";
 import { freshDirectoryInMemory } from "../../test/support/directory.js";
 import { bytes, pairsOf, text, type Model } from "../../test/support/model.js";
 import { Checkpoint } from "./checkpoint.js";
+import { NODE_EXTRA_BYTES } from "./overlay.js";
 import { Segment } from "./segment.js";
 import { statePair } from "./state.js";
 
@@ -22,6 +23,7 @@ const [STATE_KEY, STATE_VALUE] = statePair(STATE);
 class Pairs {
   readonly model: Model;
   readonly sizes: number[] = [];
+  putBytes = 0;
   isDone = false;
 
   constructor(
@@ -52,6 +54,7 @@ class Pairs {
     }
     for (const [key, value] of puts) {
       if (key === STATE_KEY) expect(Buffer.from(value)).toEqual(STATE_VALUE);
+      else this.putBytes += key.length + value.length + NODE_EXTRA_BYTES;
       if (key === STATE_KEY) this.isDone = true;
       else this.model.set(text(key), text(value));
     }
@@ -65,9 +68,11 @@ async function bring(segment: Segment, pairs: Pairs, next?: Segment): Promise<vo
     next: next ?? (await emptySegment()),
     seed: STATE.seed,
   });
+  const before = pairs.putBytes;
   for (let done = 0; !checkpoint.isDone; done = checkpoint.progress) {
     expect(checkpoint.progress).toBeGreaterThanOrEqual(done);
     await checkpoint.advance();
+    expect(checkpoint.writtenBytes, "what needs no more room").toBe(pairs.putBytes - before);
   }
 }
 

@@ -15,6 +15,7 @@ import { StoreFullError } from "@vclock/replica";
 
 import { COMMIT_ENTRIES_MIN } from "../room.js";
 import type { Pair, Tree } from "../tree.js";
+import { NODE_EXTRA_BYTES } from "./overlay.js";
 import type { Segment } from "./segment.js";
 import { statePair } from "./state.js";
 import { TreeKeys } from "./tree-keys.js";
@@ -46,6 +47,7 @@ export class Checkpoint {
   /** Which entries of the segment to write, in the order of their keys. */
   #entries: Uint32Array | undefined;
   #at = 0;
+  #writtenBytes = 0;
   #isDone = false;
   readonly #bytesMax: number;
   #entriesMax: number;
@@ -62,6 +64,11 @@ export class Checkpoint {
     return this.#entries.length === 0 ? 1 : this.#at / this.#entries.length;
   }
 
+  /** How much of the segment LMDB has, as `Overlay.bytes` counts it. */
+  get writtenBytes(): number {
+    return this.#writtenBytes;
+  }
+
   /** Whether LMDB has all, and has recorded that. */
   get isDone(): boolean {
     return this.#isDone;
@@ -76,7 +83,8 @@ export class Checkpoint {
   async advance(): Promise<void> {
     const entries = (this.#entries ??= await this.#findEntries());
     for (;;) {
-      const { puts, deletes, next } = this.#gather(entries);
+      const { puts, deletes, next, bytes } = this.#gather(entries);
+      const takenBytes = bytes + NODE_EXTRA_BYTES * puts.length;
       const isLast = next === entries.length;
       if (isLast) {
         const { segment, seed } = this.#parts;
@@ -85,6 +93,7 @@ export class Checkpoint {
       try {
         await this.#parts.tree.commit({ puts, deletes });
         this.#at = next;
+        this.#writtenBytes += takenBytes;
         this.#isDone = isLast;
         return;
       } catch (error) {
@@ -118,7 +127,12 @@ export class Checkpoint {
   }
 
   /** Collects the content of one transaction. */
-  #gather(entries: Uint32Array): { puts: Pair[]; deletes: Uint8Array[]; next: number } {
+  #gather(entries: Uint32Array): {
+    puts: Pair[];
+    deletes: Uint8Array[];
+    next: number;
+    bytes: number;
+  } {
     const { overlay } = this.#parts.segment;
     const { next } = this.#parts;
     const puts: Pair[] = [];
@@ -136,6 +150,6 @@ export class Checkpoint {
         bytes += key.length + value.length;
       } else deletes.push(key);
     }
-    return { puts, deletes, next: at };
+    return { puts, deletes, next: at, bytes };
   }
 }

@@ -190,8 +190,10 @@ export class Journal {
     return this.#waitingBytes + bytes + NODE_EXTRA_BYTES * puts.length;
   }
 
+  /** What a checkpoint has written needs no further room. */
   get #waitingBytes(): number {
-    return (this.#active?.overlay.bytes ?? 0) + (this.#frozen?.overlay.bytes ?? 0);
+    const frozenBytes = (this.#frozen?.overlay.bytes ?? 0) - (this.#checkpoint?.writtenBytes ?? 0);
+    return (this.#active?.overlay.bytes ?? 0) + frozenBytes;
   }
 
   /** Makes sure that the active segment can take a record of `bytes` bytes. */
