@@ -112,17 +112,21 @@ describe.skipIf(!hasNats)(`a site${skipped}`, () => {
     await waitFor("format 5", () => formatIn(options.dataDir) === 5);
   });
 
-  it.each([
-    [{}, 7],
-    [{ holdFormat: 6 }, 4],
-  ])("a worker with %j stores records in format %i", async (hold, format) => {
+  it("packs records once no worker holds format 6, and not while it reads the log", async () => {
     const site = await TestSite.start();
-    const options = await site.options("w1");
-    const worker = await startMember("w1", { ...options, ...hold });
-    await worker.untilServing();
-    await waitFor("an update", async () => (await put(worker, TITLE)).ok);
-    await worker.stop();
-    expect(formatIn(options.dataDir)).toBe(format);
+    const [first, second] = [await site.options("w1"), await site.options("w2")];
+    const held = await startMember("w1", { ...first, holdFormat: 6 });
+    await waitFor("an update", async () => (await put(held, TITLE)).ok);
+    const other = await startMember("w2", second);
+    await waitFor("the record", () => formatIn(second.dataDir) !== 1);
+    expect([first, second].map(({ dataDir }) => formatIn(dataDir))).toEqual([4, 4]);
+
+    await held.stop();
+    await startMember("w1", first);
+    await waitFor("format 7", async () => {
+      await put(other, TITLE);
+      return [first, second].every(({ dataDir }) => formatIn(dataDir) === 7);
+    });
   });
 
   it("takes no receipts while a worker of release 727507a runs", async () => {

@@ -70,14 +70,14 @@ export class LmdbStore implements Store {
   }
 
   *range({ from, to }: Range): Generator<readonly [key: Uint8Array, value: Uint8Array], void> {
-    const generation = this.#generation;
+    const generation = this.#generation + this.#tree.rewrites;
     const pairs = this.#read(() => this.#journal.range({ from, to })[Symbol.iterator]());
     const next = (): IteratorResult<FoundPair, unknown> => pairs.next();
     for (let pair = this.#read(next); pair.done !== true; pair = this.#read(next)) {
       const [key, value] = pair.value;
       if (value === undefined) throw this.#tree.damaged(key);
       yield [key, value];
-      if (generation !== this.#generation) {
+      if (generation !== this.#generation + this.#tree.rewrites) {
         throw new InvariantError("a store was written while it was iterated");
       }
     }

@@ -48,6 +48,7 @@ export class Tree {
   /** `undefined` below format 7. */
   #packs: Packs | undefined;
   #committing: Promise<void> = Promise.resolve();
+  #rewrites = 0;
   #failure: StoreWriteError | undefined;
 
   constructor({ directory, environment, room, hold }: TreeParts) {
@@ -62,6 +63,11 @@ export class Tree {
   /** Whether the store has format 7. */
   get isCompact(): boolean {
     return this.#packs !== undefined;
+  }
+
+  /** Rises whenever {@link rewrite} begins or ends to move pairs. A range may then miss them. */
+  get rewrites(): number {
+    return this.#rewrites;
   }
 
   /** A write that has failed in such a way that nothing more may be written. */
@@ -127,7 +133,10 @@ export class Tree {
       } catch (error) {
         throw this.unwritten(error);
       }
-      if (batch !== undefined) await this.#write(await this.#plan(batch, "ordinary"));
+      if (batch === undefined) return;
+      this.#rewrites++;
+      await this.#write(await this.#plan(batch, "ordinary"));
+      this.#rewrites++;
     });
   }
 

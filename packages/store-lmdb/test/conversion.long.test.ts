@@ -2,7 +2,7 @@
 import { cpSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 
-import { DamagedValueError, StoreFullError, type Batch } from "@vclock/replica";
+import { DamagedValueError, InvariantError, StoreFullError, type Batch } from "@vclock/replica";
 import { expect, it, onTestFinished, vi } from "vitest";
 
 import { verifyStore } from "../src/copy/verify.js";
@@ -121,6 +121,17 @@ it("waits while the disk is full, and goes on when it has room", { timeout: 120_
   const large = [...model.keys()].filter((key) => key.startsWith("large")).length;
   expect(rowsOf(directory)).toBe(packedRows(RECORDS) + large);
   await expectPairs(directory, model);
+});
+
+it("fails a listing that pauses while pairs move, instead of leaving them out", async () => {
+  const directory = freshDirectory();
+  await storeOfRecords(directory, 100, 6);
+  const store = await opened(directory);
+  await store.write(FIRST_RECORD);
+  const pairs = store.range({ from: bytes("c"), to: bytes("d") });
+  pairs.next();
+  await store.converted;
+  expect(() => [...pairs]).toThrow(InvariantError);
 });
 
 it("leaves a damaged value damaged, and converts the others", { timeout: 60_000 }, async () => {

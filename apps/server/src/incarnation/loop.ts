@@ -74,6 +74,8 @@ export interface LoopParts<I = Input> {
   readonly checkFolder?: () => void;
   /** Whether the process only runs this server. If so, a disk write may block the event loop. */
   readonly ownsProcess?: boolean;
+  /** Whether the store must keep its layout, because the replica's format limit may still fall. */
+  readonly keepsLayout?: () => boolean;
 }
 
 /** The longest sleep, in milliseconds: what a Node timer can hold. */
@@ -265,7 +267,7 @@ export class Loop<I extends { readonly type: string } = Input> {
    *   sent before the write starts
    */
   async #write(batch: Batch, isAlone: boolean): Promise<void> {
-    const { store, metrics } = this.#parts;
+    const { store, metrics, keepsLayout } = this.#parts;
     const since = performance.now();
     this.#writingSince = since;
     const { format } = store;
@@ -273,7 +275,7 @@ export class Loop<I extends { readonly type: string } = Input> {
     try {
       // Yields, so that the step's messages and replies are written to the sockets first.
       if (!isAlone) await Promise.resolve();
-      await store.write(batch);
+      await store.write(keepsLayout?.() === true ? { ...batch, formatLimit: undefined } : batch);
     } catch (error) {
       outcome = error instanceof StoreFullError ? "full" : "failed";
       if (outcome === "failed") this.#fail(error);

@@ -71,6 +71,8 @@ export class Worker implements Incarnation {
   readonly #rollCall: RollCall;
   #serving: Serving | undefined;
   #isOver = false;
+  /** Whether the roll calls have shown that no other worker accepts less than this one. */
+  #knowsFormats = false;
   /** Why copies of other sites' logs cannot be read any further. */
   readonly #gaps: string[] = [];
   /** The logs of retired sites. */
@@ -96,6 +98,7 @@ export class Worker implements Incarnation {
       replica: this.#replica,
       store,
       checkFolder: () => checkFolder(settings.dataDir),
+      keepsLayout: () => !this.#knowsFormats,
     });
     this.loop = loop;
     const askOwn = this.#asking("part");
@@ -130,7 +133,7 @@ export class Worker implements Incarnation {
       this.#rollCall,
       (input) => this.loop.put(input),
       () => this.#isOver,
-    );
+    ).then(() => (this.#knowsFormats = true));
     const options = {
       range: config.parts,
       clock: this.loop.status().clock,

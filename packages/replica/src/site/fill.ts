@@ -126,6 +126,8 @@ export class StoreFiller {
   /** The next batch. */
   #puts: StorePut[] = [];
   #bytes = 0;
+  /** That of the copies. Nothing else is known yet of what the other workers accept. */
+  #formatLimit = 1;
 
   /** @throws InvalidConfigError if the store is not empty */
   constructor(store: Store, config: SiteConfig) {
@@ -147,7 +149,8 @@ export class StoreFiller {
   }
 
   /** Takes the next record of the copy. It may replace or delete what earlier ones have put. */
-  *add({ puts, deletes }: Batch): Generator<Batch, void, void> {
+  *add({ puts, deletes, formatLimit = 1 }: Batch): Generator<Batch, void, void> {
+    this.#formatLimit = Math.min(formatLimit, lowestLimit(this.#config).format);
     const copy = this.#copies.at(-1) as Copy;
     let isNew = deletes.length === 0;
     for (const [storeKey] of puts) {
@@ -231,7 +234,7 @@ export class StoreFiller {
     const puts = this.#puts;
     this.#puts = [];
     this.#bytes = 0;
-    if (puts.length > 0) yield { puts, deletes: [], formatLimit: lowestLimit(this.#config).format };
+    if (puts.length > 0) yield { puts, deletes: [], formatLimit: this.#formatLimit };
     const records = this.#state.seal();
     if (records === undefined) return;
     yield records;

@@ -193,7 +193,8 @@ export class Journal {
   /** What a checkpoint has written needs no further room. */
   get #waitingBytes(): number {
     const frozenBytes = (this.#frozen?.overlay.bytes ?? 0) - (this.#checkpoint?.writtenBytes ?? 0);
-    return (this.#active?.overlay.bytes ?? 0) + frozenBytes;
+    // The frozen segment is emptied before its checkpoint is forgotten.
+    return (this.#active?.overlay.bytes ?? 0) + Math.max(0, frozenBytes);
   }
 
   /** Makes sure that the active segment can take a record of `bytes` bytes. */

@@ -33,6 +33,8 @@ interface Wait {
   fullness: number;
 }
 
+const isAmple = vi.fn((_bytes: number) => true);
+
 /** Returns a function that writes a batch of new keys, of so many percent of a segment. */
 async function slowJournal(bytesInUse: number): Promise<(percent: number) => Promise<Wait>> {
   let waiting: Wait | undefined;
@@ -56,7 +58,7 @@ async function slowJournal(bytesInUse: number): Promise<(percent: number) => Pro
   });
   const tree = {
     directory: freshDirectoryInMemory(),
-    room: { bytesInUse, isAmple: () => true, canSpare: () => Promise.resolve(false) },
+    room: { bytesInUse, isAmple, canSpare: () => Promise.resolve(false) },
     commit: () => step("transactions"),
   } as unknown as Tree;
   mkdirSync(tree.directory);
@@ -111,6 +113,16 @@ it("lets no batch wait for the zeros of a segment that it does not need", async 
   expect(waits.filter(({ zeroings }) => zeroings > 0)).toEqual([
     { transactions: 0, zeroings: 1, fullness: 0 },
   ]);
+});
+
+it("reserves room for all that waits, but not for what the checkpoint has written", async () => {
+  isAmple.mockClear();
+  const waits = await waitsOf(LARGE_STORE, shortBatches(210));
+  const [batchBytes = 0, ...reserved] = isAmple.mock.calls.flat();
+  const percents = reserved.map((each) => each / batchBytes);
+  for (const [at, { fullness }] of waits.entries())
+    expect(percents[at]).toBeGreaterThan(100 * fullness - 1);
+  expect(Math.max(...percents)).toBeLessThan(120);
 });
 
 it.each([30, 60, 90])(

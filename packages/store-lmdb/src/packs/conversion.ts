@@ -18,6 +18,9 @@ import { isPackable } from "./groups.js";
 const STEP_PAIRS_MAX = 512;
 const STEP_BYTES_MAX = 1024 * 1024;
 
+/** Among plain keys, a step has nothing to write. Its progress is recorded only this often. */
+const STEPS_PER_RECORD = 100;
+
 const FULL_RETRY_MS = 1_000;
 
 export class Conversion {
@@ -25,11 +28,13 @@ export class Conversion {
   readonly ended: Promise<void>;
   readonly #tree: Tree;
   readonly #stopping = new AbortController();
+  #steps = 0;
 
   constructor(tree: Tree) {
     this.#tree = tree;
     this.ended = this.#run().catch((error: unknown) => {
-      // The tree remembers a failed write, and damage is reported to whoever reads it.
+      // The store works without the conversion, and the next process continues it. Reads and
+      // checkpoints report the same damage, or the same failing disk.
       if (!(error instanceof StoreError) && !this.#stopping.signal.aborted) throw error;
     });
   }
@@ -58,7 +63,8 @@ export class Conversion {
     const gather = (): Batch | undefined => {
       const found = this.#packableFrom(from);
       ({ next } = found);
-      if (found.puts.length === 0 && !isEnd(next)) return undefined;
+      const isDue = isEnd(next) || ++this.#steps % STEPS_PER_RECORD === 0;
+      if (found.puts.length === 0 && !isDue) return undefined;
       return { puts: [...found.puts, [CONVERSION_KEY, next]], deletes: [] };
     };
     try {

@@ -5,7 +5,7 @@
  *
  * | part   | bytes                                                                                 |
  * | ------ | ------------------------------------------------------------------------------------- |
- * | list   | the number of members, an item for each, and a CRC-32 of the group and the list       |
+ * | list   | the number of members, an item for each, and a CRC-32 of the list                     |
  * | bodies | for each member, the middle of its value, and a CRC-32 of its whole key and value     |
  * | list   | again, and its length in two bytes                                                    |
  *
@@ -70,7 +70,7 @@ export function encodePack(group: Uint8Array, members: readonly Member[]): Uint8
     body = writeSum(pack, copy(value, start, value.length - end, pack, body), sum);
     before = value;
   }
-  writeSum(pack, item, checksum(pack.subarray(0, item), checksum(group)));
+  writeSum(pack, item, checksum(pack.subarray(0, item)));
   const lengthAt = copy(pack, 0, listBytes, pack, body);
   pack[lengthAt] = listBytes >> 8;
   pack[lengthAt + 1] = listBytes;
@@ -90,7 +90,7 @@ export function decodePack(
   pack: Uint8Array,
   only?: Uint8Array,
 ): Member[] | undefined {
-  const list = listAt(group, pack, 0) ?? listAt(group, pack, secondListAt(pack));
+  const list = listAt(pack, 0) ?? listAt(pack, secondListAt(pack));
   if (list === undefined) return undefined;
   const members: Member[] = [];
   let body = list.length;
@@ -151,11 +151,11 @@ export function isSound(group: Uint8Array, pack: Uint8Array): boolean {
 const NOTHING = new Uint8Array(0);
 
 /** The list that starts here, with its checksum; `undefined` if it is damaged. */
-function listAt(group: Uint8Array, pack: Uint8Array, start: number): Uint8Array | undefined {
+function listAt(pack: Uint8Array, start: number): Uint8Array | undefined {
   let end = start + 1;
   for (let left = pack[start] ?? 0; left > 0; left--) end += ITEM_BYTES + (pack[end] ?? 0);
   if (start < 0 || end + SEAL_BYTES > pack.length) return undefined;
-  const isWhole = checksum(pack.subarray(start, end), checksum(group)) === storedSum(pack, end);
+  const isWhole = checksum(pack.subarray(start, end)) === storedSum(pack, end);
   return isWhole ? pack.subarray(start, end + SEAL_BYTES) : undefined;
 }
 

@@ -105,6 +105,18 @@ it("reports a damaged value of a pack until it is replaced, and reads the others
   expect(pairsIn(await opened(directory))).toEqual(pairsOf(model));
 });
 
+it("lists the other records if the key of a pack's row is damaged", async () => {
+  const directory = freshDirectory();
+  const model = await storeOfRecords(directory, 10, 7);
+  const [head, wrong] = [fieldKey(3, ""), fieldKey(3, "").replace("{3}", "{4}")];
+  damage(directory, `\x02${head}`, `\x02${wrong}`);
+  const store = await opened(directory);
+  const range = (from: string, to: string) => pairsIn(store, { from: bytes(from), to: bytes(to) });
+  expect(() => range("c", "d")).toThrow(DamagedValueError);
+  const later = pairsOf(model).filter(([key]) => key > `${wrong}0` && key < "d");
+  expect(range(`${wrong}0`, "d")).toEqual(later);
+});
+
 it("never takes the keys of an unreadable pack for absent", async () => {
   const directory = freshDirectory();
   await storeOfRecords(directory, 1, 7);
