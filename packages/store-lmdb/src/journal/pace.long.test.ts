@@ -118,11 +118,11 @@ it("lets no batch wait for the zeros of a segment that it does not need", async 
 it("reserves room for all that waits, but not for what the checkpoint has written", async () => {
   isAmple.mockClear();
   const waits = await waitsOf(LARGE_STORE, shortBatches(210));
-  const [batchBytes = 0, ...reserved] = isAmple.mock.calls.flat();
-  const percents = reserved.map((each) => each / batchBytes);
+  const reserved = isAmple.mock.calls.flat().slice(-waits.length);
+  // A pair takes about 1.3 times as many bytes in LMDB as in a segment.
   for (const [at, { fullness }] of waits.entries())
-    expect(percents[at]).toBeGreaterThan(100 * fullness - 1);
-  expect(Math.max(...percents)).toBeLessThan(120);
+    expect(reserved[at]).toBeGreaterThan(fullness * SEGMENT_BYTES);
+  expect(Math.max(...reserved)).toBeLessThan(1.75 * SEGMENT_BYTES);
 });
 
 it.each([30, 60, 90])(
