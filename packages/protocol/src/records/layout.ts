@@ -105,9 +105,14 @@ export function keyAfterRecords(prefix: string): string {
 
 /** The prefix of the collection; `undefined` unless the key has the form of a head. */
 export function collectionOfHead(key: string): string | undefined {
-  const start = key.lastIndexOf("{");
+  const start = idBraceOf(key);
   const isHead = start >= 0 && mayBeHead(key) && isRecordId(key.slice(start + 1, -1));
   return isHead ? key.slice(0, start) : undefined;
+}
+
+/** Where the id of a head opens. An id can have `{`, but no `}`. */
+function idBraceOf(head: string): number {
+  return head.indexOf("{", head.lastIndexOf("}", head.length - 2) + 1);
 }
 
 /**
@@ -203,7 +208,7 @@ export function contentOfRecord({ versions }: AssembledRecord): Fields {
 
 /** The same for a reader that knows only the key of the head, and needs no id. */
 export function assembleRecordAt(head: string, all: readonly RecordKey[]): AssembledRecord {
-  const start = head.lastIndexOf("{");
+  const start = idBraceOf(head);
   return assembleRecord(head.slice(0, start), head.slice(start + 1, -1), all);
 }
 
