@@ -1,9 +1,10 @@
 /** Files after the servers were restored from a backup. */
 import { LOOPBACK } from "@vclock/toolkit/ports";
-import { expect, it } from "vitest";
+import { expect, it, onTestFinished, vi } from "vitest";
 import { type FileRef, openFiles } from "../src/files.js";
+import { chunkKeys, indexKey } from "../src/files/layout.js";
 import { type Local, type LocalOptions, memoryStorage } from "../src/index.js";
-import { startCluster } from "./support/servers.js";
+import { clientOf, startCluster } from "./support/servers.js";
 import { accessFileOf, eventually, open } from "./support/world.js";
 
 const RULES = { read: [""], watch: [""], write: [""], list: [""] };
@@ -154,6 +155,28 @@ it("keeps a deleted file that the backup has, even one that was resent earlier",
   // The device repeats its deletes in order.
   await eventually(async () => expect(await fetch(lost)).toBe("deleted"));
   expect([await fetch(resent), await fetch(plain)]).toEqual(["resent", "plain"]);
+});
+
+it("does not repeat the delete of a file that was recovered while the servers ran", async () => {
+  const storage = memoryStorage();
+  const { cluster, device, ann, fetch } = await start({ storage });
+  const operator = await clientOf(cluster.ports, "bob");
+  const [recovered, other] = [await save(ann, "recovered"), await save(ann, "other")];
+  const keys = [...chunkKeys(recovered), indexKey(recovered), ...chunkKeys(other)];
+  const values = await operator.getMany(keys);
+  for (const file of [recovered, other]) await openFiles(ann).delete(file);
+  await sync(ann);
+  await ann.close();
+  for (const [at, key] of keys.entries()) await operator.update(key, values[at]);
+
+  vi.useFakeTimers({ toFake: ["Date"], now: Date.now() + 120_000, shouldAdvanceTime: true });
+  onTestFinished(() => void vi.useRealTimers());
+  await sync(await device("ann", { storage }));
+  // The device repeats its deletes in order.
+  await eventually(async () =>
+    expect(await operator.getMany(chunkKeys(other))).toEqual([undefined]),
+  );
+  expect(await fetch(recovered)).toBe("recovered");
 });
 
 it("resends by itself if the servers have lost only the file, and not its reference", async () => {

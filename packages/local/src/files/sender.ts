@@ -32,9 +32,13 @@ export class Sender {
     if (task.type === "upload") return this.#upload(task.job, remote, attempt);
     if (task.type === "release") return release(task.job, remote, attempt);
     if (task.type === "check") return this.#check(file, remote);
-    if (task.type === "sweep" && task.job.resets !== task.resets) {
-      // The servers may have been restored in order to undo the delete.
-      if (await remote.isRestored(task.job.deletedAtMs ?? Infinity)) return { type: "restored" };
+    if (task.type === "sweep") {
+      const { resets, round, deletedAtMs = Infinity } = task.job;
+      const isReset = resets !== task.resets;
+      // A restore or `vc recover` may have undone the delete. Without a reset, this server may
+      // also just lack it, so the later rounds look again.
+      if ((isReset || round > 0) && (await remote.isRestored(deletedAtMs)))
+        return { type: isReset ? "restored" : "done" };
     }
     await remote.delete();
     return { type: "done" };
