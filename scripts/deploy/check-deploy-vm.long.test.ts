@@ -270,6 +270,16 @@ describe.skipIf(!hasCaddy || process.platform !== "linux")(`behind Caddy${skippe
     expect(fs.readdirSync(disk)[0]).toBe(nameOf(2003));
   }, 180_000);
 
+  it("removes a damaged backup before an older one that is intact", async () => {
+    const folder = fs.mkdtempSync(join(dir, "nightly-"));
+    const [intact, damaged] = ["2001-01-01T030000Z", "2001-01-02T030000Z"];
+    await sh(`vc backup "${join(folder, intact)}" --compress`);
+    fs.cpSync(join(folder, intact), join(folder, damaged), { recursive: true });
+    fs.truncateSync(join(folder, damaged, "s1/backup.br"), 10);
+    await sh(`"${root}/deploy/vm/vclock-backup" "${folder}"`, { BACKUPS_KEPT: "2" });
+    expect(fs.readdirSync(folder)).toEqual([intact, expect.not.stringContaining("2001")]);
+  }, 180_000);
+
   it("keeps the newest backups, removes none after a failure, and restores one", async () => {
     const backUp = (BACKUPS_KEPT: string) =>
       sh(`"${root}/deploy/vm/vclock-backup" "${backups}"`, { BACKUPS_KEPT });

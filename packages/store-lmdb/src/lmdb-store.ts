@@ -1,5 +1,6 @@
 import {
   InvariantError,
+  StoreFullError,
   StoreReadError,
   StoreWriteError,
   type Batch,
@@ -94,11 +95,9 @@ export class LmdbStore implements Store {
     for (const [key] of batch.puts) checkKey(key);
     for (const key of batch.deletes) checkKey(key);
     if (batch.puts.length === 0 && batch.deletes.length === 0) return;
-    const format = this.#becomesCompact(batch) ? FORMATS.compact : this.#formatWith(batch.puts);
-    this.#writing =
-      format === this.#marker.version
-        ? this.#journal.write(batch)
-        : this.#raiseFormat(format).then(() => this.#journal.write(batch));
+    this.#writing = this.#becomesCompact(batch)
+      ? this.#tryCompact().then(() => this.#writeInFormat(batch))
+      : this.#writeInFormat(batch);
     try {
       await this.#writing;
       this.#generation++;
@@ -165,6 +164,21 @@ export class LmdbStore implements Store {
       }
     })();
     return this.#closing;
+  }
+
+  #writeInFormat(batch: Batch): Promise<void> {
+    const format = this.#formatWith(batch.puts);
+    if (format === this.#marker.version) return this.#journal.write(batch);
+    return this.#raiseFormat(format).then(() => this.#journal.write(batch));
+  }
+
+  /** The marker needs room of its own. Without that, the batch may still fit in the old layout. */
+  async #tryCompact(): Promise<void> {
+    try {
+      await this.#raiseFormat(FORMATS.compact);
+    } catch (error) {
+      if (!(error instanceof StoreFullError)) throw error;
+    }
   }
 
   /** A store of plain keys keeps its format, because it would gain nothing. */

@@ -11,7 +11,7 @@ import { Room } from "../src/room.js";
 import { Child, childProgram } from "./support/child.js";
 import { lastTransaction, usedBytes } from "./support/data-file.js";
 import { freshDirectory, freshDisk } from "./support/directory.js";
-import { bytes, follow, pairsIn, pairsOf, type Model } from "./support/model.js";
+import { bytes, follow, pairsIn, pairsOf, twinOf, type Model } from "./support/model.js";
 import { generator, randomSeed } from "./support/random.js";
 import {
   compact,
@@ -121,6 +121,19 @@ it("waits while the disk is full, and goes on when it has room", { timeout: 120_
   const large = [...model.keys()].filter((key) => key.startsWith("large")).length;
   expect(rowsOf(directory)).toBe(packedRows(RECORDS) + large);
   await expectPairs(directory, model);
+});
+
+it("takes batches in the old layout if the disk has no room to raise the format", async () => {
+  const disk = freshDisk("64m");
+  const store = await opened(join(disk.path, "store"));
+  await store.write(records(0, 1));
+  disk.fill();
+  await store.write(compact(records(1, 2)));
+  expect(store.format).toBe(1);
+  disk.makeRoom();
+  await store.write(compact(records(2, 3)));
+  expect(store.format).toBe(7);
+  expect(pairsIn(store)).toEqual(pairsOf(twinOf([records(0, 3)])));
 });
 
 it("fails a listing that pauses while pairs move, instead of leaving them out", async () => {

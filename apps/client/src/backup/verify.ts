@@ -1,6 +1,8 @@
 /** Checks a backup in its place. */
 import { copyIn, isSiteBackup } from "./copy-in.js";
-import { toBackupError } from "./errors.js";
+import { BackupError, toBackupError } from "./errors.js";
+
+const UNUSABLE = "the backup cannot be used";
 
 /**
  * @param folder made by `vc backup` or `vc site backup`
@@ -20,6 +22,9 @@ export async function verifyBackup(folder: string): Promise<number | undefined> 
     await verifyStore(path);
     return undefined;
   } catch (error) {
-    throw toBackupError(error, "the backup cannot be used");
+    // The store's own advice is for a data folder.
+    const { code, problem } = error as { code?: unknown; problem?: string };
+    if (code !== "VC_STORE_DIRECTORY_DAMAGED") throw toBackupError(error, UNUSABLE);
+    throw new BackupError(`${UNUSABLE}: ${problem}`, "Use another backup.", { cause: error });
   }
 }

@@ -320,6 +320,17 @@ describe("vc status", () => {
     expect(document).toMatchObject({ servers: [{ format: formats[0] }, {}, {}] });
   });
 
+  it("names the servers that know fewer formats than another", () => {
+    const told = reports.map((each, i) => ({
+      ...each,
+      format: JSON.stringify({ stored: 4, newest: 7 - i, held: null }),
+    }));
+    const { notes } = statusReport(describeReports(told, "vclock"), PLAIN_VIEW);
+    expect(notes?.filter((note) => note.includes("format"))).toEqual([
+      "An older release runs on s2: it knows formats up to 6.",
+    ]);
+  });
+
   it.each([
     [80, "server  address         state         keys  conflicts  lag  id"],
     [66, "server  address         state         keys  conflicts  lag"],

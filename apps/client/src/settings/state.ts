@@ -33,7 +33,12 @@ export function writeJson(path: string, value: unknown): void {
     const target = fs.existsSync(path) ? fs.realpathSync(path) : path;
     const temporary = `${target}.${process.pid}`;
     fs.mkdirSync(dirname(path), { recursive: true, mode: 0o700 });
-    fs.writeFileSync(temporary, `${JSON.stringify(value, undefined, 2)}\n`, { mode: 0o600 });
-    fs.renameSync(temporary, target);
+    try {
+      fs.writeFileSync(temporary, `${JSON.stringify(value, undefined, 2)}\n`, { mode: 0o600 });
+      fs.renameSync(temporary, target);
+    } finally {
+      // A full disk leaves it empty.
+      fs.rmSync(temporary, { force: true });
+    }
   });
 }

@@ -15,8 +15,8 @@ export function formatLine(servers: readonly UpServer[]): string | undefined {
 }
 
 /**
- * Notes on `--hold-format`: holds that keep features off, holds that the data is already past, and
- * servers without a hold.
+ * Notes on an upgrade: holds that keep features off, holds that the data is already past, servers
+ * without a hold, and servers that know fewer formats than others.
  */
 export function formatNotes(servers: readonly UpServer[]): string[] {
   const holds = namesBy(servers, ({ held, newest }) => ((held ?? newest) < newest ? held : null));
@@ -33,6 +33,11 @@ export function formatNotes(servers: readonly UpServer[]): string[] {
   if (holds.size > 0 && free.length > 0) {
     const names = list(free.map(({ name }) => name));
     notes.push(`No format is held on ${names}. To be able to go back, hold it on every server.`);
+  }
+  const known = namesBy(servers, ({ newest }) => newest);
+  for (const [newest, names] of known) {
+    if (newest < Math.max(...known.keys()))
+      notes.push(`An older release runs on ${list(names)}: it knows formats up to ${newest}.`);
   }
   return notes;
 }
