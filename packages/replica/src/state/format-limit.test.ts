@@ -9,6 +9,9 @@ import { formatCapability } from "../cluster/members/member-formats.js";
 import { FORMAT_MAX, formatOf, FORMATS } from "./layout/format.js";
 import { Table, textKey } from "./layout/keyspace.js";
 
+/** A store in memory has no layout, so the tests of servers on disk cover that format. */
+const PAIR_FORMATS = Object.values(FORMATS).filter((format) => format !== FORMATS.compact);
+
 const withId = (id: string) => updateOf("k", "a", { writer: writerOf({ id }) });
 
 /** Together, these create every kind of data. Add a request for each new kind. */
@@ -57,7 +60,7 @@ function answerAfterRestart(cluster: Cluster): ClientReply | undefined {
 }
 
 describe("a cluster", () => {
-  it.each([2, ...Object.values(FORMATS).filter((format) => format !== FORMATS.batches)])(
+  it.each([2, ...PAIR_FORMATS.filter((format) => format !== FORMATS.batches)])(
     "reaches format %i and no newer one, if one member is held there",
     (format) => {
       const { world } = heldAt(format);
@@ -85,7 +88,7 @@ describe("a cluster", () => {
 });
 
 describe("a site", () => {
-  it.each([2, ...Object.values(FORMATS)])("reaches format %i and no newer one", (holdFormat) => {
+  it.each([2, ...PAIR_FORMATS])("reaches format %i and no newer one", (holdFormat) => {
     const sites = new Sites({ eu: ["e1"] });
     sites.settle();
     sites.crash("e1");
