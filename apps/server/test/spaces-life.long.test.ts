@@ -267,7 +267,7 @@ it("a step-down waits for format 6, and raises the store to it", async () => {
   };
   expect(await stepDown()).toContain("need format 6, but s1 is on format 5");
   await cluster.stopOne("s1");
-  cluster.options = options;
+  cluster.options = { ...options, holdFormat: 6 };
   await cluster.startOne("s1");
   await cluster.ready();
   expect(await stepDown()).toBe("ok");
@@ -294,7 +294,7 @@ it("while format 5 is held, a user joins without a note, and an earlier note end
     return [JSON.parse(stored).version, await texts(ann, `${member("bob")}/ceiling`)];
   };
   expect(await formatAfterJoin({ holdFormat: 5 })).toEqual([4, []]);
-  expect(await formatAfterJoin({})).toEqual([6, ["up to writer"]]);
+  expect(await formatAfterJoin({ holdFormat: 6 })).toEqual([6, ["up to writer"]]);
   expect(await formatAfterJoin({ holdFormat: 5 })).toEqual([6, []]);
 });
 
