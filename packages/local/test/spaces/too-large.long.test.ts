@@ -11,7 +11,9 @@ it("the members of a space that is too large can be managed, and synced() tries 
   const { space, ...first } = await share(issuer, ports);
   await Promise.all([first.ann.local.close(), first.bob.local.close()]);
   const backend = await clientOf(ports, BACKEND);
-  const keys = Array.from({ length: 138 }, (_, at) => `${space.prefix}data/${at}`);
+  // A download checks its size only every 8 MiB, so it can exceed its limit of 128 MiB by that
+  // much.
+  const keys = Array.from({ length: 146 }, (_, at) => `${space.prefix}data/${at}`);
   for (const key of keys) await backend.update(key, randomBytes(1_000_000));
 
   const ann = await personOf("ann", issuer, ports);
