@@ -21,8 +21,6 @@ import { rowsIn, type FoundPair, type Pair } from "./rows.js";
 import { findRun, type Run } from "./run.js";
 import { Sealer, unseal } from "./seal.js";
 
-export type { FoundPair, Pair } from "./rows.js";
-
 /** How many pairs the first run of a range reads. */
 const PAIRS_AT_FIRST = 8;
 

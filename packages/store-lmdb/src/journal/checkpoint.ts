@@ -14,7 +14,8 @@ import { setImmediate } from "node:timers/promises";
 import { StoreFullError } from "@vclock/replica";
 
 import { COMMIT_ENTRIES_MIN } from "../room.js";
-import type { Pair, Tree } from "../tree.js";
+import type { Pair } from "../rows.js";
+import type { Tree } from "../tree.js";
 import { NODE_EXTRA_BYTES } from "./overlay.js";
 import type { Segment } from "./segment.js";
 import { statePair } from "./state.js";

@@ -16,7 +16,8 @@ import {
 
 import { copied } from "../copied.js";
 import { claimOf, isFull } from "../room.js";
-import type { FoundPair, Tree } from "../tree.js";
+import type { FoundPair } from "../rows.js";
+import type { Tree } from "../tree.js";
 import { Checkpoint } from "./checkpoint.js";
 import { keyText } from "./key-order.js";
 import { layered } from "./layers.js";

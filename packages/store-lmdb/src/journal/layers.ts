@@ -1,5 +1,5 @@
 /** Merges overlays and LMDB's pairs in a range of keys. */
-import type { FoundPair, Pair } from "../tree.js";
+import type { FoundPair, Pair } from "../rows.js";
 import { keyText } from "./key-order.js";
 import type { Overlay } from "./overlay.js";
 

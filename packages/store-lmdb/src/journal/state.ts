@@ -6,7 +6,7 @@ import { randomInt } from "node:crypto";
 
 import { JOURNAL_KEY } from "../environment.js";
 import { DirectoryDamagedError } from "../errors.js";
-import type { Pair } from "../tree.js";
+import type { Pair } from "../rows.js";
 
 export interface JournalState {
   /** Every batch up to this number is in LMDB. */

@@ -27,7 +27,7 @@ async function opened(directory: string) {
   return store;
 }
 
-/** Replaces a text everywhere in the data file, also in its free pages. */
+/** Replaces every occurrence of a string in the data file, including those in free pages. */
 function damage(directory: string, from: string, to: string) {
   const path = join(directory, "data.mdb");
   const content = readFileSync(path, "latin1");
