@@ -6,7 +6,7 @@ export {
   verifyCompressedCopy,
 } from "./copy/compressed.js";
 export { readCopy, rewriteCopy } from "./copy/format.js";
-export { INCOMPLETE } from "./copy/load.js";
+export { INCOMPLETE } from "./copy/incomplete.js";
 export { verifyStore } from "./copy/verify.js";
 export { replaceFile, syncDirectory, syncFile } from "./files.js";
 export { diff } from "./journal/diff.js";

@@ -6,25 +6,19 @@
  * opens its directory: a store must first be made from it.
  */
 import { createReadStream, existsSync } from "node:fs";
-import { open, rm, stat } from "node:fs/promises";
-import { dirname, join, resolve } from "node:path";
+import { open, stat } from "node:fs/promises";
+import { join } from "node:path";
 import { pipeline } from "node:stream/promises";
 import { constants, createBrotliCompress, createBrotliDecompress } from "node:zlib";
 
 import { FORMAT_MAX } from "@vclock/replica/inspect";
 
-import {
-  CopyError,
-  DirectoryForeignError,
-  DirectoryHeldError,
-  DirectoryNewerError,
-} from "../errors.js";
-import { makeDirectory, syncDirectory } from "../files.js";
-import { Hold } from "../hold.js";
-import { renameWhenFree } from "../rename.js";
+import { CopyError, DirectoryNewerError } from "../errors.js";
+import type { Hold } from "../hold.js";
 import { DATA_FILE } from "../survey.js";
 import { readCopy } from "./format.js";
-import { clear, INCOMPLETE, loadCopy } from "./load.js";
+import { buildDirectory, holdDirectory } from "./incomplete.js";
+import { loadCopy } from "./load.js";
 
 const COMPRESSED_FILE = "backup.br";
 
@@ -59,26 +53,17 @@ export async function saveCompressedCopy(
   copy: AsyncIterable<Uint8Array>,
   signal?: AbortSignal,
 ): Promise<number | undefined> {
-  const target = resolve(directory);
-  const building = target + INCOMPLETE;
-  if (existsSync(target)) throw new DirectoryForeignError(target, "it exists already");
-  await clear(building);
-  await makeDirectory(building);
-  const hold = Hold.take(building);
-  if (hold === undefined) throw new DirectoryHeldError(building, undefined);
   let newer: number | undefined;
+  let hold: Hold | undefined;
   try {
-    await compress(copy, join(building, COMPRESSED_FILE));
-    await check(building, (format) => (newer = format), signal);
-    await syncDirectory(building);
-    await renameWhenFree(building, target);
-  } catch (error) {
-    await rm(building, { recursive: true, force: true });
-    throw error;
+    await buildDirectory(directory, async (building) => {
+      hold = await holdDirectory(building);
+      await compress(copy, join(building, COMPRESSED_FILE));
+      await check(building, (format) => (newer = format), signal);
+    });
   } finally {
-    hold.release();
+    hold?.release();
   }
-  await syncDirectory(dirname(target));
   return newer;
 }
 

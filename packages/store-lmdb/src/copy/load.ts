@@ -1,26 +1,20 @@
 /** Makes a store from a copy. */
-import { existsSync } from "node:fs";
 import { open, rm } from "node:fs/promises";
-import { dirname, join, resolve } from "node:path";
+import { join } from "node:path";
 
 import type { Batch } from "@vclock/replica";
 
-import { DirectoryForeignError, DirectoryHeldError } from "../errors.js";
-import { makeDirectory, syncDirectory } from "../files.js";
-import { Hold, LOCK_FILE } from "../hold.js";
+import { LOCK_FILE } from "../hold.js";
 import { keyText } from "../journal/key-order.js";
 import { SEGMENT_FILES } from "../journal/segment.js";
 import type { LmdbStore } from "../lmdb-store.js";
 import { readMarker, withVersion, writeMarker } from "../marker.js";
 import { openLmdbStore } from "../open.js";
 import { readMetas } from "../pages.js";
-import { renameWhenFree } from "../rename.js";
 import { DATA_FILE } from "../survey.js";
 import { readCopy } from "./format.js";
+import { buildDirectory } from "./incomplete.js";
 import { verifyStore } from "./verify.js";
-
-/** Added to the name of a directory until its store is complete. */
-export const INCOMPLETE = ".incomplete";
 
 /** What is written at once. Every write waits for the disk. */
 const WRITE_BYTES = 4 * 2 ** 20;
@@ -63,16 +57,12 @@ export async function loadAnyCopy(
 }
 
 /** @param finish is called when the store is closed, before it gets its name */
-async function build(
+function build(
   directory: string,
   records: AsyncIterable<Batch>,
   finish?: (building: string) => Promise<void>,
 ): Promise<void> {
-  const target = resolve(directory);
-  const building = target + INCOMPLETE;
-  if (existsSync(target)) throw new DirectoryForeignError(target, "it exists already");
-  await clear(building);
-  try {
+  return buildDirectory(directory, async (building) => {
     const store = await openLmdbStore({ directory: building });
     try {
       await fill(store, records);
@@ -85,14 +75,7 @@ async function build(
     await trim(join(building, DATA_FILE));
     await verifyStore(building);
     await finish?.(building);
-    await syncDirectory(building);
-    await renameWhenFree(building, target);
-  } catch (error) {
-    if (!(error instanceof DirectoryHeldError))
-      await rm(building, { recursive: true, force: true });
-    throw error;
-  }
-  await syncDirectory(dirname(target));
+  });
 }
 
 /** Cuts off the room that the store has reserved for further batches. */
@@ -105,15 +88,6 @@ async function trim(path: string): Promise<void> {
   } finally {
     await file.close();
   }
-}
-
-/** Deletes the incomplete directory that a killed process has left. */
-export async function clear(building: string): Promise<void> {
-  await makeDirectory(building);
-  const hold = Hold.take(building);
-  if (hold === undefined) throw new DirectoryHeldError(building, Hold.holderOf(building));
-  hold.release();
-  await rm(building, { recursive: true });
 }
 
 async function fill(store: LmdbStore, records: AsyncIterable<Batch>): Promise<void> {
