@@ -359,10 +359,12 @@ describe.skipIf(chromiumPath === undefined)(`a key on the page${skipped}`, () =>
     await write(text(2));
     await write(text(3), "none");
     const page = await look();
+    // On a busy machine, the browser needs long to lay out a field of 90,000 lines.
+    page.setDefaultTimeout(120_000);
     await page.locator(".compare .skipped").first().waitFor();
     await button(page, "Merge by hand").click();
     await page.getByRole("radio").first().check();
     await merged(page).waitFor();
     await client.delete(key);
-  }, 60_000);
+  }, 240_000);
 });
