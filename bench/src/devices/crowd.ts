@@ -38,6 +38,8 @@ const PAGE_BYTES = 65_536;
 const WINDOW_BYTES = { first: 49_152, min: 16_384 };
 
 const inflate = (bytes: Uint8Array): Uint8Array => inflateRawSync(bytes);
+const interrupted = (): Error =>
+  new Error("a device got an error, or lost its connection: the machine may be overloaded");
 
 type Prefixes = readonly [string, ...string[]];
 type Asked = Partial<ChangesRequest>;
@@ -113,6 +115,8 @@ class Device {
   }
 
   #push(key: string, value: Uint8Array): Promise<void> {
+    // Its replies would never be counted.
+    if (!this.#isOnline) return Promise.reject(interrupted());
     const id = ++this.#lastId;
     const context = CausalContext.of(this.#clock);
     const writer = { number: id, isRepeat: false, handled: context, agesMs: [0] };
@@ -216,7 +220,7 @@ class Device {
   /** @param waitedMs how long a failed attempt to connect has taken */
   #pause(waitedMs: number = 0): void {
     this.#setOnline(false);
-    this.#edit?.end(new Error("the device got an error, or lost its connection"));
+    this.#edit?.end(interrupted());
     const pauseMs = Math.min(BACKOFF_MS.first * 2 ** this.#failures++, BACKOFF_MS.max);
     const leftMs = Math.max(0, pauseMs * (0.5 + Math.random() / 2) - waitedMs);
     const timer = setTimeout(() => this.#connect(), leftMs);
