@@ -63,7 +63,7 @@ const FLAGS = {
   repetitions: option(COUNT, "repeat each measurement N times; figures are medians"),
   keys: option(COUNT, "keys in the store; of large-store, in the large ones"),
   records: option(COUNT, "of storage and growth: how many; default: 100000 and 2000000"),
-  devices: option(COUNT, "of devices and workers: how many; default: 10000 and 2000"),
+  devices: option(COUNT, "of devices and workers: how many; default: 10000 and 1000"),
   cases: option(
     text("NAMES"),
     "of network, year and workers: only these, such as first-sync,files",

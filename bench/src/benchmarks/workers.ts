@@ -18,9 +18,10 @@ const BASE = 2;
  * In a round, each idle device gets one reply and asks again. The warm-ups are long, because each
  * of eight workers gets so few requests that it would still be compiling its code.
  */
-export const FULL = { devices: 2_000, roundMs: WAIT_MS, shortRoundMs: 6_000, warmUpMs: 36_000 };
+export const FULL = { devices: 1_000, roundMs: WAIT_MS, shortRoundMs: 6_000, warmUpMs: 36_000 };
 const QUICK = { devices: 20, roundMs: 500, shortRoundMs: 100, warmUpMs: 0 };
-export const EDITS_PER_SECOND = 50;
+/** Few enough that NATS, eight workers and the devices fit on two slow cores. */
+export const EDITS_PER_SECOND = 25;
 
 /** CPU time in microseconds, of one edit, or of one idle device in a second. */
 interface Shares {
