@@ -80,7 +80,7 @@ it("year has a figure in each row, and its ratios are their quotients", async ()
 }, 240_000);
 
 it.each([
-  [["disc"], 'Unknown benchmark "disc". Use some of systems, large-store,'],
+  [["disc"], 'Unknown benchmark "disc". Use some of systems, increments,'],
   [["systems", "--systems", "mysql"], '--systems: unknown system "mysql". Use some of vclock,'],
   [["--quick", "--write"], "--write does not work with --quick."],
 ])("rejects %j", async (args, message) => {
