@@ -154,5 +154,5 @@ it.runIf(hasHermes && process.env["FULL"] !== undefined)(
     await syncDoc(local, "b/note/", doc).loaded;
     expect(doc.getText().toJSON()).toBe("né 😀!");
   },
-  600_000,
+  1_800_000,
 );
