@@ -3,10 +3,11 @@ import { expect, it } from "vitest";
 import { Reach } from "../../src/device/machine/reach.js";
 import { Puller } from "../../src/device/machine/puller.js";
 import { union } from "../../src/device/meta.js";
+import { isPaused } from "../../src/device/paused.js";
 import { type Canary, patch } from "./canaries.js";
 import { Device } from "./device.js";
 import type { Edge } from "./edge.js";
-import { drain, finish } from "./finish.js";
+import { drain, finish, writeOther } from "./finish.js";
 import { fail } from "./history.js";
 import { simulateDevices } from "./run.js";
 import { expectCanary, runSeeds, testSeeds } from "./seeds.js";
@@ -17,6 +18,7 @@ const RANDOM: Canary = { needs: ["outages"] };
 const BESIDE: Canary = { ...RANDOM, steps: 0, scene: checkBeside };
 const RESTORED: Canary = { ...RANDOM, steps: 0, scene: checkRestored };
 const ROLLBACK: Canary = { ...RANDOM, steps: 0, scene: checkRollback };
+const REUSE: Canary = { ...RANDOM, steps: 0, scene: checkReuse };
 const variable = "VC_OUTAGE_SEEDS";
 
 async function add(world: World, edge: Edge, all: readonly Device[], user: string) {
@@ -82,6 +84,43 @@ async function checkRollback(world: World, edge: Edge, all: readonly Device[]): 
   if (tab().engine.state.meta.resets === 0) fail("reset", "the rollback goes unnoticed");
 }
 
+/**
+ * Ann begins an edit of `b/1`. The site is rolled back, and Bob's edit of that key gets a dot that
+ * her context covers. Only `b/` shows that, and it is paused when she returns.
+ */
+async function checkReuse(world: World, edge: Edge, all: readonly Device[]): Promise<void> {
+  const { servers, history } = world;
+  const writeElsewhere = async (times: number): Promise<void> => {
+    for (let count = 0; count < times; count++) {
+      writeOther(world, servers.names[0] as string, false);
+      await world.run(1_000);
+    }
+  };
+  const ann = await add(world, edge, all, "ann");
+  servers.backUp();
+  await writeElsewhere(6);
+  await drain(world, edge, all);
+  ann.tab().begin("b/1");
+  ann.device.link.state = "down";
+  history.hasLoss = history.hidesReceipts = true;
+  servers.goBack("rollback");
+  const bob = await add(world, edge, [], "bob");
+  await bob.tab().replace("b/1");
+  await drain(world, edge, [bob.device]);
+  (all as Device[]).push(bob.device);
+  await writeElsewhere(12);
+  edge.outages?.down.set("ann", "b/");
+  ann.device.link.state = "up";
+  await world.run(60_000, () => isPaused(ann.tab().engine.state.meta, "b/"));
+  edge.outages?.down.clear();
+  await drain(world, edge, all);
+  await ann.tab().replace("b/1");
+  await finish(world, edge, all);
+}
+
+testSeeds("an old context spares a reused dot", { variable, long: "3-6", full: "1-30" }, (seed) =>
+  simulateDevices(seed, REUSE),
+);
 testSeeds("a reset waits for all prefixes", { variable, long: "1-3", full: "1-30" }, (seed) =>
   simulateDevices(seed, ROLLBACK),
 );

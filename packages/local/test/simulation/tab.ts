@@ -288,7 +288,7 @@ export class Tab {
     this.view = view;
   }
 
-  /** The versions of a paused prefix prove no rollback, which is a limit of D-21. */
+  /** The versions of a paused prefix cause no reset, which is a limit of D-21. */
   #notePaused(): void {
     const { history } = this.#world;
     const { user, pausedAfterLoss } = this.device;

@@ -1,7 +1,15 @@
 /** What a complete pull would take away from the device's cut. @see SPEC.md D-10 */
-import { CausalContext, dotsEqual, formatDot, type NodeId, VersionVector } from "@vclock/clock";
+import {
+  CausalContext,
+  type Dot,
+  dotsEqual,
+  formatDot,
+  type NodeId,
+  VersionVector,
+} from "@vclock/clock";
 import { fingerprintOfValue } from "@vclock/protocol/internal";
 import { withinTest } from "../key-order.js";
+import { listPaused, pausedAt } from "../paused.js";
 import type { StoredVersion, StateChanges } from "../state.js";
 import { dotsOf, hasExpired, isSameValue } from "../view.js";
 import { firstLostCounters } from "./lost-dots.js";
@@ -74,17 +82,33 @@ function damagedKeys(delta: StateChanges, { overlay, runs, isMoved }: Pull): Rea
 /** Whether a key differs from the cut in a way that no later operation explains. */
 function isUnexplained(delta: StateChanges, pull: Pull, key: string, nowMs: number): boolean {
   const [old, fresh] = [delta.row(key).versions, pull.overlay.versions(key)];
-  // The dots of a merged value depend on each server's merge rules, so they cannot be compared.
-  if ([...old, ...fresh].some(({ parts }) => parts)) return false;
+  if (isMerged(old, fresh)) return false;
   const { clock } = delta.meta;
   const common = clock.meet(pull.since);
-  const lacks = (versions: readonly StoredVersion[]) => (version: StoredVersion) =>
-    common.covers(version.dot) &&
-    !hasExpired(version, nowMs + EXPIRING_MS) &&
-    !versions.some((each) => isSameVersion(each, version));
-  const hasGone = old.some(lacks(fresh)) && !pull.reported.has(key);
-  if (fresh.some(lacks(old))) return hasGone || pull.since.dominates(clock);
+  const hasGone = listUnmatched(old, fresh, common, nowMs).length > 0 && !pull.reported.has(key);
+  const hasCome = listUnmatched(fresh, old, common, nowMs).length > 0;
+  if (hasCome) return hasGone || pull.since.dominates(clock);
   return hasGone && !pull.hasGap;
+}
+
+/** The dots of a merged value depend on each server's merge rules, so they cannot be compared. */
+function isMerged(old: readonly StoredVersion[], fresh: readonly StoredVersion[]): boolean {
+  return [...old, ...fresh].some(({ parts }) => parts);
+}
+
+/** The versions that a clock covers and that the others lack, unless they may have expired. */
+function listUnmatched(
+  versions: readonly StoredVersion[],
+  others: readonly StoredVersion[],
+  clock: VersionVector,
+  nowMs: number,
+): StoredVersion[] {
+  return versions.filter(
+    (version) =>
+      clock.covers(version.dot) &&
+      !hasExpired(version, nowMs + EXPIRING_MS) &&
+      !others.some((each) => isSameVersion(each, version)),
+  );
 }
 
 /** The versions that a clock covers, but that the copy lacks: the device saw them replaced. */
@@ -97,6 +121,24 @@ export function returned(
   const isBack = (version: StoredVersion): boolean =>
     dotsOf(version).some((dot) => clock.covers(dot) && !had.some((each) => dotsEqual(each, dot)));
   return fresh.filter(isBack);
+}
+
+/**
+ * The dots that servers have issued again in paused prefixes, which no comparison has included. A
+ * prefix was whole up to the clock of its pause, so it cannot gain a version below that (D-21).
+ */
+export function findReusedInPause(delta: StateChanges, pull: Pull, nowMs: number): Dot[] {
+  const { meta } = delta;
+  if (!pull.isExact) return [];
+  return listPaused(meta).flatMap((prefix) => {
+    const clock = pausedAt(meta, [prefix]) ?? VersionVector.empty;
+    return [...pull.overlay.rows].flatMap(([key, fresh]) => {
+      if (!key.startsWith(prefix)) return [];
+      const old = delta.row(key).versions;
+      if (isMerged(old, fresh)) return [];
+      return listUnmatched(fresh, old, clock, nowMs).map(({ dot }) => dot);
+    });
+  });
 }
 
 /** The dots of the old cut that mean the same in the new one. */

@@ -1,5 +1,5 @@
 /** Makes a complete pull the device's cut, in one step. @see SPEC.md D-4, D-5, D-10 */
-import { CausalContext, dotsEqual, VersionVector } from "@vclock/clock";
+import { CausalContext, type Dot, dotsEqual, VersionVector } from "@vclock/clock";
 import type { Receipt } from "@vclock/protocol";
 import { isWithin, type Partitioning } from "@vclock/protocol/internal";
 import { assert } from "../assert.js";
@@ -13,7 +13,7 @@ import { listLeftOut, pause } from "../paused.js";
 import { endLeases } from "../prefixes.js";
 import type { Row, StoredVersion, StateChanges } from "../state.js";
 import { correctTime, type Reading } from "../time.js";
-import { compare, isIn, isSameVersion, findSafeDots } from "./compare.js";
+import { compare, findReusedInPause, isIn, isSameVersion, findSafeDots } from "./compare.js";
 import { forgetFound, fork, reset } from "./lost.js";
 import type { Pull } from "./pull.js";
 
@@ -68,6 +68,8 @@ export function install(
     reset(delta, pull.overlay.rows, safe, nowMs);
   } else if (!clock.dominates(before.clock) || pull.reusing.size > 0)
     fork(delta, findSafeDots(delta, pull, false));
+  const reused = findReusedInPause(delta, pull, nowMs);
+  if (reused.length > 0) fork(delta, clockBefore(reused, clock));
   delta.setMeta({
     clock,
     seen: isReset || options.isFinal ? clock : before.seen.merge(clock),
@@ -91,6 +93,15 @@ export function install(
   if (options.reading !== undefined) correctTime(delta, options.reading);
   endLeases(delta, before.syncedAtMs ?? 0);
   return "done";
+}
+
+/** The largest part of a clock that covers none of these dots. */
+function clockBefore(dots: readonly Dot[], clock: VersionVector): VersionVector {
+  let left = clock;
+  for (const { node, counter } of dots)
+    if (left.get(node) >= counter)
+      left = counter === 1 ? left.without(node) : left.with(node, counter - 1);
+  return left;
 }
 
 function isRestoredWithChanges({ meta, base }: StateChanges, { receipts }: Pull): boolean {
