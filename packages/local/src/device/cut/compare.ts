@@ -12,7 +12,7 @@ import { withinTest } from "../key-order.js";
 import { listPaused, pausedAt } from "../paused.js";
 import type { StoredVersion, StateChanges } from "../state.js";
 import { dotsOf, hasExpired, isSameValue } from "../view.js";
-import { firstLostCounters } from "./lost-dots.js";
+import { firstLostCounters, isMerged } from "./lost-dots.js";
 import type { Pull } from "./pull.js";
 
 /** The clocks of servers differ, so one may hide a version this much earlier than another. */
@@ -91,11 +91,6 @@ function isUnexplained(delta: StateChanges, pull: Pull, key: string, nowMs: numb
   return hasGone && !pull.hasGap;
 }
 
-/** The dots of a merged value depend on each server's merge rules, so they cannot be compared. */
-function isMerged(old: readonly StoredVersion[], fresh: readonly StoredVersion[]): boolean {
-  return [...old, ...fresh].some(({ parts }) => parts);
-}
-
 /** The versions that a clock covers and that the others lack, unless they may have expired. */
 function listUnmatched(
   versions: readonly StoredVersion[],
@@ -129,8 +124,10 @@ export function returned(
  */
 export function findReusedInPause(delta: StateChanges, pull: Pull, nowMs: number): Dot[] {
   const { meta } = delta;
-  if (!pull.isExact) return [];
-  return listPaused(meta).flatMap((prefix) => {
+  const paused = listPaused(meta);
+  if (paused.length === 0 || !pull.isExact) return [];
+  const returning = paused.filter(withinTest(pull.prefixes));
+  return returning.flatMap((prefix) => {
     const clock = pausedAt(meta, [prefix]) ?? VersionVector.empty;
     return [...pull.overlay.rows].flatMap(([key, fresh]) => {
       if (!key.startsWith(prefix)) return [];

@@ -13,8 +13,7 @@ export interface ComparedKey {
  * replaced: another key has its dot now, or its key is back at an earlier dot of that node.
  */
 export function firstLostCounters(keys: readonly ComparedKey[]): ReadonlyMap<NodeId, number> {
-  // The dots of a merged value depend on each server's merge rules.
-  const plain = keys.filter(({ old, fresh }) => ![...old, ...fresh].some(({ parts }) => parts));
+  const plain = keys.filter(({ old, fresh }) => !isMerged(old, fresh));
   const inUse = new Set(plain.flatMap(({ fresh }) => fresh.map(({ dot }) => formatDot(dot))));
   const first = new Map<NodeId, number>();
   for (const { old, fresh } of plain) {
@@ -29,6 +28,11 @@ export function firstLostCounters(keys: readonly ComparedKey[]): ReadonlyMap<Nod
     }
   }
   return first;
+}
+
+/** The dots of a merged value depend on each server's merge rules, so they cannot be compared. */
+export function isMerged(old: readonly StoredVersion[], fresh: readonly StoredVersion[]): boolean {
+  return [...old, ...fresh].some(({ parts }) => parts);
 }
 
 function hasDot(versions: readonly StoredVersion[], dot: Dot): boolean {
