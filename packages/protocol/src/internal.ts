@@ -79,6 +79,7 @@ export * from "./spaces/fragments.js";
 export * from "./spaces/keys.js";
 export * from "./spaces/members.js";
 export * from "./spaces/outline.js";
+export * from "./spaces/record-pattern.js";
 export * from "./spaces/roles.js";
 export * from "./spaces/standing.js";
 export * from "./spaces/text.js";

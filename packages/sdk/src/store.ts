@@ -230,9 +230,10 @@ export class RoutedAccess implements Access {
   async page(
     { prefix, after, reverse }: { prefix: string; after?: string; reverse?: boolean },
     limit: number,
+    { keysOnly }: { keysOnly?: boolean } = {},
   ): Promise<Page<unknown>> {
     if (reverse === true) throw new InvalidOptionError("Only a local copy can list in reverse");
-    return readPage(this, prefix, { after, limit });
+    return readPage(this, prefix, { after, limit, keysOnly });
   }
 
   /** For the same collections, whose ids can have the user's name in them. */

@@ -1,6 +1,9 @@
 /** A backend that follows records. */
 import { KEY_BYTES_MAX } from "@vclock/protocol";
+import { filesPrefix } from "@vclock/protocol/internal";
 import { type Client, connect, remove } from "@vclock/sdk";
+import { LOOPBACK } from "@vclock/toolkit/ports";
+import { TcpLink } from "@vclock/toolkit/tcp-link";
 import { describe, expect, expectTypeOf, it, onTestFinished, vi } from "vitest";
 import { z } from "zod";
 import {
@@ -95,6 +98,30 @@ describe.each(SETUPS)("in $name", ({ start }) => {
     await until("1 edited");
     const changes = lines.filter((line) => line !== "gap");
     expect(changes).toEqual(["1 old", "2 new", "2 invalid", "2 deleted", "1 edited"]);
+  });
+
+  it("downloads neither photos nor other collections", async () => {
+    const { ports } = await start();
+    const client = await clientOf(ports);
+    const link = await TcpLink.open({ host: LOOPBACK, port: ports[0] ?? 0 });
+    onTestFinished(() => link.close());
+    const backend = await connect({ servers: link.address });
+    onTestFinished(() => backend.close());
+    const fill = async (id: string): Promise<void> => {
+      const large = new Uint8Array(200_000);
+      for (const space of [A, B]) {
+        await client.update(`${filesPrefix(space)}{${id}}/0`, large);
+        await client.update(`${space}notes/{${id}}/body`, large);
+        await cardsOf(client, space).insert({ id, title: space });
+      }
+    };
+    await fill("1");
+    const { lines, until } = follow(backend);
+    await until(`1 ${B}`);
+    expect.soft(link.bytes.toClient).toBeLessThan(10_000);
+    await fill("2");
+    await eventually(() => expect(lines).toHaveLength(4));
+    expect(link.bytes.toClient).toBeLessThan(10_000);
   });
 
   it("reads neighbours in pages, and other spaces not at all", async () => {

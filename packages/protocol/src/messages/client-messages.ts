@@ -32,6 +32,8 @@ export interface ReadRequest {
    * `others`.
    */
   readonly page?: KeyPage | undefined;
+  /** With `page`: the reply's values may be empty. Older servers send them whole. */
+  readonly keysOnly?: boolean | undefined;
   /** Asks for a part of one value of `key`, in place of all its versions. */
   readonly slice?: Slice | undefined;
 }
@@ -234,6 +236,11 @@ export interface ChangesRequest {
    * includes TTLs.
    */
   readonly unmerged?: boolean | undefined;
+  /**
+   * With `unmerged`, and without a `device`: the reply needs only the records of this pattern, and
+   * the locks of their spaces (SPEC.md C-10). Older servers send all keys with the prefix.
+   */
+  readonly pattern?: string | undefined;
   /** Only for servers with the capability `receipts`. */
   readonly device?: Device | undefined;
   /**

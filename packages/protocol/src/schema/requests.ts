@@ -50,9 +50,9 @@ const write = {
 /** Requests with only the fields of the first release, which every server knows. */
 type PlainRequest =
   | Exclude<ClientRequest, ReadRequest | UpdateRequest | DeleteRequest | ChangesRequest>
-  | Omit<ChangesRequest, "unmerged" | "device" | keyof typeof ofDevices>
+  | Omit<ChangesRequest, "unmerged" | "pattern" | "device" | keyof typeof ofDevices>
   | Omit<DeleteRequest, "others" | "writer" | "isKept" | "stamps">
-  | Omit<ReadRequest, "others" | "unmerged" | "page" | "slice">
+  | Omit<ReadRequest, "others" | "unmerged" | "page" | "keysOnly" | "slice">
   | Omit<UpdateRequest, "ttlMs" | "add" | "others" | "writer" | "isKept" | "stamps">;
 
 const requests: MessageTable<PlainRequest> = {
@@ -149,10 +149,12 @@ const keyChange = record<KeyChange>("key change", {
  * {@link FULL_CREDENTIALS_VERSION}.
  */
 const fullRequests: {
-  readonly readFull: FullSpec<Omit<ReadRequest, "slice">>;
+  readonly readFull: FullSpec<Omit<ReadRequest, "keysOnly" | "slice">>;
   readonly updateFull: FullSpec<Omit<UpdateRequest, "writer" | "isKept" | "stamps">>;
   readonly deleteFull: FullSpec<Omit<DeleteRequest, "writer" | "isKept" | "stamps">>;
-  readonly changesFull: FullSpec<Omit<ChangesRequest, "device" | keyof typeof ofDevices>>;
+  readonly changesFull: FullSpec<
+    Omit<ChangesRequest, "pattern" | "device" | keyof typeof ofDevices>
+  >;
 } = {
   updateFull: {
     code: 23,
@@ -174,6 +176,7 @@ const fullRequests: {
     },
     optional: {
       slice: packed(record<Slice>("slice", { print: count, offset: count, length: count })),
+      keysOnly: boolean,
     },
     direct: {
       encode: (sent, code) => [
@@ -208,6 +211,7 @@ const fullRequests: {
   changesFull: {
     code: 26,
     fields: { ...requests.changes.fields, unmerged: maybeBoolean },
+    optional: { pattern: key },
   },
 };
 

@@ -15,6 +15,7 @@ import {
   continuesWatch,
   isReceiptKey,
   isWithin,
+  patternFilter,
   prefixesOf,
   receiptPrefix,
 } from "@vclock/protocol/internal";
@@ -243,6 +244,7 @@ export class Changes {
     const { limit, unmerged, device, bytesMax = Number.POSITIVE_INFINITY } = request;
     // Short prefixes also match the receipts of other writers.
     const ofReceipts = device === undefined ? [] : prefixes.slice(-1);
+    const isWanted = patternFilter(request.pattern);
     const changes = new Map<string, ChangedKey>();
     const takeMax = Math.max(1, Math.min(limit, tuning.pullEntriesMax, STRETCH.max));
     let take = Math.min(STRETCH.first, takeMax);
@@ -271,7 +273,7 @@ export class Changes {
           after = dot.counter;
           if (key === undefined || changes.has(key)) continue;
           const isReceipt = isReceiptKey(key);
-          if (!isWithin(isReceipt ? ofReceipts : prefixes, key)) continue;
+          if (!isWithin(isReceipt ? ofReceipts : prefixes, key) || !isWanted(key)) continue;
           const isKept = !request.wantsDigest && changes.size < CACHED_KEYS_MAX;
           const change = this.#show(key, isReceipt || unmerged === true, isKept);
           const { versions } = change;

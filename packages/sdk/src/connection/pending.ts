@@ -43,6 +43,11 @@ export interface Recipient {
   readonly isFull: boolean;
 }
 
+/** A server that lists no capabilities rejects optional fields, instead of skipping them. */
+export function takesOptionalFields({ hello }: Recipient): boolean {
+  return hello.capabilities !== undefined;
+}
+
 /** How much longer than the caller's timeout to wait for the server's own timeout reply. */
 export const SLACK_MS = 500;
 

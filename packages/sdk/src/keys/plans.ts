@@ -25,7 +25,7 @@ import {
 import { singleWriter } from "@vclock/protocol/internal";
 import type { ContextOption } from "../api/options.js";
 import { InvalidContextError, InvalidKeyError, InvalidOptionError } from "../api/errors.js";
-import type { Plan } from "../connection/pending.js";
+import { type Plan, takesOptionalFields } from "../connection/pending.js";
 import { checkCount } from "../options/settings.js";
 import { checkRequestOptions } from "../options/unknown-options.js";
 
@@ -120,18 +120,19 @@ export function keysPlan(fields: Fixed<KeysRequest>): Plan<KeysReply> {
 
 /** @param waitMs how much of the timeout the server may spend waiting for a change */
 export function changesPlan(
-  fields: Fixed<ChangesRequest>,
+  { pattern, ...fields }: Fixed<ChangesRequest>,
   unmerged: boolean,
   waitMs: number,
 ): Plan<ChangesReply> {
-  return query("changesReply", (id, timeoutMs, { isFull }) => ({
+  return query("changesReply", (id, timeoutMs, to) => ({
     type: "changes",
     id,
     timeoutMs,
     waitMs: Math.min(waitMs, timeoutMs),
     ...fields,
     // Sending `unmerged`, even if false, makes the server include TTLs in its reply.
-    ...(isFull ? { unmerged } : {}),
+    ...(to.isFull ? { unmerged } : {}),
+    ...(pattern !== undefined && takesOptionalFields(to) && { pattern }),
   }));
 }
 

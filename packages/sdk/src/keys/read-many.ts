@@ -6,7 +6,7 @@ import { OutdatedServerError } from "../api/errors.js";
 import { KeyRequests, type Requester } from "./requests.js";
 import { checkKeys, inOrder } from "./many.js";
 import type { EntriesOptions, ReadManyOptions } from "../api/options.js";
-import type { Plan } from "../connection/pending.js";
+import { type Plan, takesOptionalFields } from "../connection/pending.js";
 import { keyOf, pageSizeOf } from "./plans.js";
 import type { ReadResult } from "../api/read-result.js";
 import { readResult } from "./results.js";
@@ -69,11 +69,11 @@ export interface Page<T> {
 export async function readPage<T>(
   requester: Requester,
   prefix: string,
-  page: KeyPage,
+  { keysOnly, ...page }: KeyPage & Pick<Extent, "keysOnly">,
   options: EntriesOptions = {},
 ): Promise<Page<T>> {
   const access = new KeyRequests<T>(requester, keyOf(prefix), options);
-  const reply = await ask(requester, access, { others: [], page });
+  const reply = await ask(requester, access, { others: [], page, keysOnly });
   const reads = await Promise.all(resultsOf<T>(requester, reply, reply.others ?? []));
   return { reads, after: reply.after };
 }
@@ -139,6 +139,7 @@ interface Extent {
   readonly others: readonly string[];
   readonly unmerged?: boolean | undefined;
   readonly page?: KeyPage;
+  readonly keysOnly?: boolean | undefined;
   /** How long the server may take; by default, as long as the caller waits. */
   readonly timeoutMs?: number;
 }
@@ -146,15 +147,16 @@ interface Extent {
 async function ask(
   { route, state }: Requester,
   access: KeyRequests<unknown>,
-  extent: Extent,
+  { keysOnly, ...extent }: Extent,
 ): Promise<ReadReply> {
   const { key, consistency, session } = access.fields(undefined);
   const plan: Plan<ReadReply> = {
     reply: "readReply",
     writes: false,
     needsAll: consistency === "all",
-    request: (id, timeoutMs) => {
-      return { type: "read", id, key, consistency, session, timeoutMs, ...extent };
+    request: (id, timeoutMs, to) => {
+      const optional = keysOnly && takesOptionalFields(to) && { keysOnly };
+      return { type: "read", id, key, consistency, session, timeoutMs, ...extent, ...optional };
     },
   };
   const asked = route.call(plan, access.budget);

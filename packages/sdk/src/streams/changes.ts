@@ -86,9 +86,11 @@ export class ChangeStream<T> implements Changes<T> {
   /**
    * In place of the items, for `followRecords` of `@vclock/local`. It reads the changed records
    * itself, so it needs no values, but must know where a reply ends.
+   *
+   * @param pattern lets the servers leave out the keys of other collections
    */
-  async *pages(): AsyncGenerator<ChangedKeys, void, undefined> {
-    for await (const reply of this.#replies()) {
+  async *pages(pattern?: string): AsyncGenerator<ChangedKeys, void, undefined> {
+    for await (const reply of this.#replies(pattern)) {
       this.#deps.state?.saw(reply.clock);
       const hasGap = [...this.#cursor.take(reply)].some(({ change }) => change === undefined);
       const token = this.#cursor.token as string;
@@ -100,11 +102,11 @@ export class ChangeStream<T> implements Changes<T> {
     for await (const reply of this.#replies()) yield* this.#take(reply);
   }
 
-  async *#replies(): AsyncGenerator<ChangesReply, void, undefined> {
+  async *#replies(pattern?: string): AsyncGenerator<ChangesReply, void, undefined> {
     const { signal, once = false } = this.#options;
     let waitMs = 0;
     while (!isAborted(signal)) {
-      const reply = await this.#ask(waitMs).catch((error: unknown) => {
+      const reply = await this.#ask(waitMs, pattern).catch((error: unknown) => {
         if (!isAborted(signal)) throw error;
       });
       if (reply === undefined) return;
@@ -116,11 +118,11 @@ export class ChangeStream<T> implements Changes<T> {
   }
 
   /** Requests changes, and retries for `giveUpMs` if servers are unavailable. */
-  #ask(waitMs: number): Promise<ChangesReply> {
+  #ask(waitMs: number, pattern: string | undefined): Promise<ChangesReply> {
     const { signal, giveUpMs = GIVE_UP_MS, unmerged } = this.#options;
     const { route, timeoutMs } = this.#deps;
     const { since, session } = this.#cursor;
-    const fields = { prefix: this.#prefix, since, session, limit: this.#limit };
+    const fields = { prefix: this.#prefix, pattern, since, session, limit: this.#limit };
     let giveUpAtMs: number | undefined;
     let wait = waitMs;
     const attempt = async () =>

@@ -1,7 +1,7 @@
 /** Turns pages of changed keys into batches of changed records. */
-import { DELETED, hasPath, headKey } from "@vclock/protocol/internal";
+import { DELETED, findParent, hasPath, headKey } from "@vclock/protocol/internal";
 import type { RecordPlace } from "./api.js";
-import type { Pattern } from "./pattern.js";
+import { findPlace, type Pattern } from "./pattern.js";
 import type { KeyPages } from "./source.js";
 
 /** A batch ends at the page that takes it beyond this. */
@@ -27,9 +27,9 @@ export async function nextBatch(pages: KeyPages, pattern: Pattern): Promise<Batc
     if (done) return undefined;
     hasGap ||= page.hasGap;
     for (const { key, versions } of page.changes) {
-      const place = pattern.placeOf(key);
+      const place = findPlace(pattern, key);
       if (place !== undefined) places.set(headKey(place.prefix, place.id), place);
-      const parent = versions.length === 0 && hasPath(key, DELETED) && pattern.parentOf(key);
+      const parent = versions.length === 0 && hasPath(key, DELETED) && findParent(pattern, key);
       if (parent) unlocked.add(parent);
     }
     if (page.isComplete || places.size + unlocked.size >= BATCH_MAX)

@@ -2,6 +2,7 @@
 import {
   assembleRecord,
   DELETED,
+  findParent,
   headKey,
   pastPrefix,
   spaceKeyOf,
@@ -94,8 +95,8 @@ async function takePage(
 }
 
 /**
- * Reads one key of each parent, and skips the rest. A listing of keys would not do: it ignores the
- * session, so a server that is behind could leave out a new space.
+ * Reads the first key of each parent without its value, which is often a photo. A listing of keys
+ * would not do: it ignores the session, so a server that is behind could leave out a new space.
  */
 async function nextParent(
   source: Source,
@@ -106,8 +107,8 @@ async function nextParent(
     return previous === undefined ? pattern.onlyParent : undefined;
   let after = previous && pastPrefix(previous);
   do {
-    const page = await source.page({ prefix: pattern.stem, after }, 1);
-    const parent = page.reads[0] && pattern.parentOf(page.reads[0].key);
+    const page = await source.page({ prefix: pattern.stem, after }, 1, { keysOnly: true });
+    const parent = page.reads[0] && findParent(pattern, page.reads[0].key);
     if (parent !== undefined) return parent;
     after = page.after;
   } while (after !== undefined);

@@ -13,7 +13,7 @@ import { type Table, tableOf, warnOfPlaceholder } from "../model/table.js";
 import type { FollowOptions, RecordChange, RecordChanges } from "./api.js";
 import { type Batch, nextBatch } from "./batches.js";
 import { findAll, findEach, findIn, type Found } from "./find.js";
-import { Pattern } from "./pattern.js";
+import { checkPattern, type Pattern } from "./pattern.js";
 import { type Position, positionOf, tokenOf } from "./position.js";
 import { Source, type Terms } from "./source.js";
 
@@ -45,7 +45,7 @@ export function followRecords(
   text: string,
   options: FollowOptions<Fields>,
 ): RecordChanges<Fields> {
-  const pattern = new Pattern(text);
+  const pattern = checkPattern(text);
   const table = tableOf(client, text, options, OWN_OPTIONS);
   warnOfPlaceholder(table, text.replace("*", ""));
   if (table.local !== undefined) {
@@ -122,7 +122,7 @@ class Follower {
     const pattern = this.#pattern;
     const source = new Source(this.#client, this.#terms);
     const known = typeof start === "object" ? start : undefined;
-    const pages = source.changes(pattern.stem, known?.keys);
+    const pages = source.changes(pattern, known?.keys);
     // This comes before the listing, which must show all that the stream does not.
     let batch = await nextBatch(pages, pattern);
     if (batch === undefined) return;

@@ -8,30 +8,35 @@ import {
   pause,
   retry,
 } from "@vclock/sdk/internal";
-import type { Transactional } from "../../foundation/index.js";
+import type { Page, Range } from "../../foundation/index.js";
 import type { FollowOptions } from "./api.js";
+import type { Pattern } from "./pattern.js";
 
 export type Terms = Pick<FollowOptions<unknown>, "once" | "giveUpMs" | "signal">;
 export type KeyPages = AsyncGenerator<ChangedKeys, void, undefined>;
 
+interface Paged {
+  page(range: Range, limit: number, options?: { readonly keysOnly: boolean }): Promise<Page>;
+}
+
 export class Source {
-  readonly #session: Session & Pick<Transactional, "page">;
+  readonly #session: Session & Paged;
   readonly #terms: Terms;
 
   constructor(client: Access, terms: Terms) {
-    this.#session = client.session() as Session & Pick<Transactional, "page">;
+    this.#session = client.session() as Session & Paged;
     this.#terms = terms;
   }
 
   /** @param since `undefined`: from now on */
-  changes(prefix: string, since: string | undefined): KeyPages {
-    const stream = this.#session.changes(prefix, { ...this.#terms, since });
-    if ("pages" in stream) return (stream as { pages(): KeyPages }).pages();
+  changes({ stem, text }: Pattern, since: string | undefined): KeyPages {
+    const stream = this.#session.changes(stem, { ...this.#terms, since });
+    if ("pages" in stream) return (stream as { pages(pattern: string): KeyPages }).pages(text);
     throw new InvalidOptionError("followRecords needs a client of this release");
   }
 
-  readonly page: Transactional["page"] = (range, limit) =>
-    this.#patiently(() => this.#session.page(range, limit));
+  readonly page: Paged["page"] = (range, limit, options) =>
+    this.#patiently(() => this.#session.page(range, limit, options));
 
   /** Those of up to 1,000 keys that exist. */
   async existing(keys: readonly string[]): Promise<ReadonlySet<string>> {

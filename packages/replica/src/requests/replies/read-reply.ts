@@ -5,6 +5,7 @@ import {
   type Participation,
   type ReadReply,
   type ReadRequest,
+  ValueTag,
   type Version,
 } from "@vclock/protocol";
 import { replyTooLarge, sliced } from "@vclock/protocol/internal";
@@ -43,7 +44,10 @@ export function readReply(
   const base = { type, id, versions, clock, server, answered, unreachable } as const;
   if (!needsFullRequest(request)) return base;
   const show = (name: string): ChangedKey => ({ key: name, versions: versionsOf(name) });
-  if (page !== undefined) return { ...base, ...readPage(core, key, page, show) };
+  if (page !== undefined) {
+    const { others: found, after } = readPage(core, key, page, show);
+    return { ...base, others: request.keysOnly ? found?.map(withoutValues) : found, after };
+  }
   const more = others.length === 0 ? [] : readOthers(core, others, bytesOfValues(versions), show);
   // The fields are listed, because an object spread takes several times as long.
   return {
@@ -57,6 +61,11 @@ export function readReply(
     others: more,
     after: undefined,
   };
+}
+
+function withoutValues({ key, versions }: ChangedKey): ChangedKey {
+  const value = { tag: ValueTag.bytes, bytes: new Uint8Array(0) };
+  return { key, versions: versions.map((version) => ({ ...version, value })) };
 }
 
 /**
