@@ -50,6 +50,7 @@ export {
 export { LONE_SURROGATE, utf8Length } from "./base/utf8.js";
 export { writeAny } from "./msgpack/write-any.js";
 export * from "./devices/abridge.js";
+export { VersionHasher } from "./devices/version-hasher.js";
 export * from "./devices/change-stream.js";
 export * from "./devices/stream-messages.js";
 export * from "./devices/compressed.js";

@@ -17,8 +17,9 @@ export { planEnd, type Repair, type SurvivingCopy } from "./site/trimming/lost-l
 export { removable } from "./site/trimming/removable.js";
 export { lowestLimit } from "./state/format-limit.js";
 export { FORMATS, RECEIPTS } from "./state/layout/format.js";
-export { Table } from "./state/layout/keyspace.js";
+export { DERIVED_FROM, Table } from "./state/layout/keyspace.js";
 export { holdsCounter } from "./state/layout/records.js";
+export { type InspectedIndex, inspectIndexes } from "./state/prefixes/inspect.js";
 export { chargeOf } from "./state/usage.js";
 export { type ClockReply, Clocks, LOG_CLOCK } from "./time/clocks.js";
 export type { Question, Reading, WallTime } from "./time/clocks.js";

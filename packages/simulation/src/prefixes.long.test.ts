@@ -1,9 +1,10 @@
 /**
- * Clients that follow a prefix get all of its changes (R-10), in clusters and sites, and the
+ * Clients that follow a prefix get all of its changes (R-10, R-25), in clusters and sites, and the
  * simulator finds replicas that skip some.
  */
-import type { ClientReply, ClientRequest } from "@vclock/protocol";
-import type { Store } from "@vclock/replica";
+import { VersionVector } from "@vclock/clock";
+import type { ChangesReply, ClientReply, ClientRequest } from "@vclock/protocol";
+import type { Effects, Store } from "@vclock/replica";
 import { describe, expect, it } from "vitest";
 import { broken, showing } from "../test/support/canaries/broken.js";
 import { brokenSite } from "../test/support/canaries/sites.js";
@@ -27,14 +28,42 @@ function seeing(change: (disk: SimulatedDisk) => Parameters<typeof showing>[1]):
   };
 }
 
-/** Only a search reads the containers of a prefix, and single entries of the index. */
+/** Only a build, or the listing of a small prefix, reads the containers of a prefix. */
 const KEYS_MISSED = seeing((disk) => ({
   range: (range) =>
     range.to.length > 1 && tableOf(range.to) === "containers" ? [] : disk.range(range),
 }));
-const DELETES_MISSED = seeing((disk) => ({
-  get: (key) => (tableOf(key) === "deletes" ? undefined : disk.get(key)),
-}));
+
+function unread(table: ReturnType<typeof tableOf>): System {
+  return seeing((disk) => ({
+    range: (range) => (tableOf(range.from) === table ? [] : disk.range(range)),
+  }));
+}
+
+/** Changes the effects of every step, in clusters and sites. */
+function changing(effects: <E extends Effects>(all: E) => E): System {
+  return { ...broken(() => ({ effects })), site: brokenSite({ effects }) };
+}
+
+function replying(change: (reply: ChangesReply) => Partial<ChangesReply>): System {
+  return changing((all) => ({
+    ...all,
+    replies: all.replies.map(({ reply, ...rest }) => ({
+      ...rest,
+      reply: reply.type === "changesReply" ? { ...reply, ...change(reply) } : reply,
+    })),
+  }));
+}
+
+function unwritten(table: ReturnType<typeof tableOf>): System {
+  return changing((all) => ({
+    ...all,
+    batch: all.batch && {
+      ...all.batch,
+      puts: all.batch.puts.filter(([key]) => tableOf(key) !== table),
+    },
+  }));
+}
 
 /** A request that has waited gets the new clock, but not the change that should have woken it. */
 function neverWoken(): System {
@@ -65,22 +94,30 @@ it.each([710223n, 710469n])("a wait may time out at an earlier cut (seed %s)", (
 });
 
 describe.each([
-  ["a cluster", false, 3n],
-  ["sites", true, 2n],
-])("in %s", (_, sites, knownSeed) => {
+  ["a cluster", false],
+  ["sites", true],
+])("in %s", (_, sites) => {
   it("a follower of a prefix gets all of its changes", { timeout: 300_000 }, () => {
     for (let seed = 1n; seed <= RUNS; seed++)
       expect(simulatePrefixes(seed, sites).violation?.message, `seed ${seed}`).toBeUndefined();
   });
 
-  it.each<[what: string, system: () => System]>([
-    ["search misses keys", () => KEYS_MISSED],
-    ["search misses deletes", () => DELETES_MISSED],
-    ["idle requests miss their change", neverWoken],
-  ])("the simulator finds a replica whose %s", { timeout: 300_000 }, (_what, system) => {
-    let message: string | undefined;
-    for (let seed = knownSeed; message === undefined && seed <= SEEDS_MAX; seed++)
-      message = simulatePrefixes(seed, sites, system()).violation?.message;
-    expect(message).toContain("has sent all changes up to");
+  const MISSED = /has sent all changes up to/;
+  const WRONG = /R-25/;
+
+  it.each<[what: string, system: () => System, fault: RegExp]>([
+    ["build misses keys", () => KEYS_MISSED, /R-25|has sent all changes up to/],
+    ["index does not store its versions", () => unwritten("prefixVersions"), WRONG],
+    ["index does not store its deletes", () => unwritten("prefixDeletes"), /R-25|has sent all/],
+    ["replies miss the kept deletes", () => unread("prefixDeletes"), MISSED],
+    ["floor is too low", () => replying(() => ({ floor: VersionVector.empty })), MISSED],
+    ["gaps name too few prefixes", () => replying(() => ({ gaps: ["z"] })), MISSED],
+    ["idle requests miss their change", neverWoken, MISSED],
+  ])("the simulator finds a replica whose %s", { timeout: 300_000 }, (_what, system, fault) => {
+    let message = "";
+    let seed = 0n;
+    while (!fault.test(message) && ++seed <= SEEDS_MAX)
+      message = simulatePrefixes(seed, sites, system()).violation?.message ?? "";
+    expect(message).toMatch(fault);
   });
 });

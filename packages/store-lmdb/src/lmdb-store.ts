@@ -8,9 +8,9 @@ import {
   type Store,
 } from "@vclock/replica";
 import { FORMAT_MAX, formatOf } from "@vclock/replica/inspect";
-import { FORMATS } from "@vclock/replica/internal";
+import { DERIVED_FROM, FORMATS } from "@vclock/replica/internal";
 
-import { Copying } from "./copy/copying.js";
+import { Copying, type CopySource } from "./copy/copying.js";
 import { AFTER_ALL_KEYS, KEY_BYTES_MAX } from "./environment.js";
 import type { Journal } from "./journal/journal.js";
 import { isPatchable } from "./journal/patch.js";
@@ -135,16 +135,26 @@ export class LmdbStore implements Store {
    * @throws CopyError if batches change the store faster than the copy is read
    * @throws StoreReadError if a value is damaged, or the store is closed
    */
-  async *copy(): AsyncGenerator<Uint8Array, void> {
+  copy(): AsyncGenerator<Uint8Array, void> {
+    return this.#copyUntil(AFTER_ALL_KEYS);
+  }
+
+  /** A {@link copy} without a replica's prefix indexes, which it can build again. @internal */
+  copyData(): AsyncGenerator<Uint8Array, void> {
+    return this.#copyUntil(DERIVED_FROM);
+  }
+
+  async *#copyUntil(end: Uint8Array): AsyncGenerator<Uint8Array, void> {
     const isWriting = (): boolean => this.#writing !== undefined;
-    const copying = new Copying({
+    const source: CopySource = {
       get: (key) => this.get(key),
       range: (range) => this.range(range),
       get isWriting() {
         return isWriting();
       },
       format: () => this.#marker.version,
-    });
+    };
+    const copying = new Copying(source, end);
     this.#copies.add(copying);
     try {
       yield* copying.stream();

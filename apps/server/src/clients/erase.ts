@@ -4,6 +4,7 @@
  * @see SPEC.md R-23
  */
 import {
+  erasureNotice,
   isSpaceState,
   mayBeHead,
   receiptsListing,
@@ -11,6 +12,7 @@ import {
   receiptValue,
   spaceKeyOf,
   pastPrefix,
+  textValue,
 } from "@vclock/protocol/internal";
 import { contextOf } from "@vclock/replica/internal";
 import { type Ask, Operations } from "./operations.js";
@@ -18,6 +20,7 @@ import { PAGE_KEYS, TERMS } from "./user-spaces.js";
 
 /** Each pass finds what was written during the one before. */
 const PASSES_MAX = 4;
+const NOTICE_TTL_MS = 60_000;
 
 /** How many keys were erased. */
 export interface Erased {
@@ -63,6 +66,35 @@ export async function erase(
     isComplete = found + blanked === 0 || options.isDryRun === true;
   }
   return { prefixes: counts, receipts, isComplete };
+}
+
+/**
+ * Makes every server remove a user's name and prefixes from its prefix indexes. The notices are
+ * deletes, so they reach a server that is down now, and leave no key behind.
+ *
+ * @param parts how many the site has; 1 in a cluster
+ */
+export async function eraseFromIndexes(
+  ask: Ask,
+  user: string,
+  prefixes: readonly string[],
+  parts: number,
+): Promise<void> {
+  const operations = new Operations(ask);
+  const terms = { ...TERMS, context: undefined };
+  const notify = async (key: string): Promise<void> => {
+    // A delete that finds nothing is not replicated. If this server stops in between, the TTL ends.
+    const { clock: session } = await operations.update(key, textValue(""), {
+      ...terms,
+      ttlMs: NOTICE_TTL_MS,
+    });
+    await operations.delete(key, { ...terms, session });
+  };
+  const own = `${user}/`;
+  for (const name of [own, ...prefixes.filter((prefix) => !prefix.includes(own))])
+    await Promise.all(
+      Array.from({ length: parts }, (_, part) => notify(erasureNotice(name, part, parts))),
+    );
 }
 
 async function deleteKeys(

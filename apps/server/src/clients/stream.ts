@@ -69,7 +69,8 @@ export class Stream {
   steps(request: ChangesRequest): SpaceSteps {
     const { session, isAlone } = this.#parts;
     this.#check ??= session.streamCheck(request, isAlone);
-    return this.#check.steps(request.window === undefined ? request : withoutWindow(request));
+    if (request.window === undefined) return this.#check.steps(request);
+    return this.#check.steps({ ...request, limit: this.request.limit, window: undefined });
   }
 
   /** Makes the next reply the last. The checks so far were for other permissions. */
@@ -141,8 +142,4 @@ export class Stream {
     const pauseMs = rate === undefined ? 0 : 1_000 / (WATCH_SHARE * rate);
     return this.#askedAtMs + Math.min(pauseMs, PAUSE_MS_MAX);
   }
-}
-
-function withoutWindow(request: ChangesRequest): ChangesRequest {
-  return { ...request, window: undefined };
 }

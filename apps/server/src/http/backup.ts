@@ -44,7 +44,7 @@ export class Backup {
       throw new HttpError(409, "worker", message);
     }
     const opened = store();
-    if (opened?.copy === undefined) {
+    if (opened?.copyData === undefined) {
       throw new HttpError(409, "in-memory", `${name} keeps its data in memory only`);
     }
     if (!this.#isServing()) {
@@ -65,7 +65,10 @@ export class Backup {
     this.#isBusy = true;
     response.setTimeout(STALLED_MS, () => response.destroy());
     try {
-      await pipeline(Readable.from(this.#complete(opened.copy()), { objectMode: false }), response);
+      await pipeline(
+        Readable.from(this.#complete(opened.copyData()), { objectMode: false }),
+        response,
+      );
       const ms = Math.round(performance.now() - beganAt);
       log.info({ event: "backup", ms }, `copied the data for a backup in ${ms} ms`);
     } catch (error) {

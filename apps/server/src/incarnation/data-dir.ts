@@ -24,7 +24,7 @@ export const LAST_BACKUP = "last-backup";
 export type OpenedStore = Store & {
   readonly format?: number;
   readonly lostBatch?: LostBatch | undefined;
-  readonly copy?: () => AsyncIterable<Uint8Array>;
+  readonly copyData?: () => AsyncIterable<Uint8Array>;
 };
 
 /**

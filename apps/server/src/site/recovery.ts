@@ -115,7 +115,8 @@ export async function skipLost(
   const fields = { from: skippedFrom.toString(), to: clock.toString() };
   output.note({ level: "warn", event: "skipping entries that the log has lost", fields });
   // Other workers of these parts must continue from the same data.
-  if (store.copy) await site.snapshots.save({ ...config.parts, clock, skippedFrom }, store.copy());
+  if (store.copyData)
+    await site.snapshots.save({ ...config.parts, clock, skippedFrom }, store.copyData());
 }
 
 /** @throws SiteFailedError if the site went on without updates that this store has */

@@ -116,14 +116,14 @@ export class SnapshotSaver {
         Date.now() - savedMs >= ageMs || (trimmed.size > 0 && !newest?.clock?.dominates(trimmed));
       // Saves only if the logs still have all entries after the store's clock. Otherwise an
       // unusable snapshot could replace a usable one.
-      if (store.copy !== undefined && clock?.dominates(trimmed) && isOld && bytes <= bytesMax) {
+      if (store.copyData !== undefined && clock?.dominates(trimmed) && isOld && bytes <= bytesMax) {
         const beganMs = performance.now();
         // Carries over the range of skipped entries, so that a stopped worker that has those
         // updates is still refused after this snapshot replaces the older ones.
         const { skippedFrom: from, skippedTo: to = newest?.clock } = newest ?? {};
         const lacks = from && to && !hasChangesIn(store, range, { from, to });
         const skipped = lacks ? { skippedFrom: from, skippedTo: to } : {};
-        await site.snapshots.save({ ...range, clock, ...skipped }, this.#pieces(store.copy()));
+        await site.snapshots.save({ ...range, clock, ...skipped }, this.#pieces(store.copyData()));
         const ms = Math.round(performance.now() - beganMs);
         output.note({ level: "info", event: "snapshot saved", fields: { ms } });
       }

@@ -26,7 +26,7 @@ const VERSION_BYTES = 48;
 /** The same in columns. */
 const COLUMN_VERSION_BYTES = 14;
 /** The modulus of digests: small enough that the sum of two is a safe integer. */
-const DIGESTS = 2 ** 52;
+export const DIGESTS: number = 2 ** 52;
 
 /** Identifies a value that was left out. */
 export interface Stub {
@@ -111,16 +111,27 @@ export function digestOf(
   for (const { key, versions } of keys) {
     for (const version of versions) {
       if (!isInPage(version.dot, since, next)) continue;
-      digest = (digest + (hasher.hash(key, version) % DIGESTS)) % DIGESTS;
+      digest = addDigests(digest, hasher.hash(key, version) % DIGESTS);
     }
   }
   return digest;
 }
 
-/** The reply with stubs, or with a digest in place of its changes, as the request asks. */
+/** The digest of the versions of both. */
+export function addDigests(a: number, b: number): number {
+  return a + b < DIGESTS ? a + b : a + b - DIGESTS;
+}
+
+/**
+ * The reply with stubs, or with a digest in place of its changes, as the request asks.
+ * @param reply its `digest`, if any, is that of more versions than its changes
+ */
 export function abridged(request: ChangesRequest, reply: ChangesReply): ChangesReply {
   if (request.wantsDigest === true) {
-    const digest = digestOf(reply.changes, request.since, reply.next);
+    const digest = addDigests(
+      reply.digest ?? 0,
+      digestOf(reply.changes, request.since, reply.next),
+    );
     return { ...reply, changes: [], merged: undefined, digest };
   }
   if ((request.known ?? request.bytesMax) === undefined) return reply;

@@ -11,6 +11,9 @@ import { isComplete } from "../messages/change-cursor.js";
 import type { ChangesReply, ChangesRequest } from "../messages/client-messages.js";
 import { type Credit, UNTAKEN_MAX } from "./stream-messages.js";
 
+/** Other users' writes wait while a page is made. In a stream, more pages cost no round trips. */
+const PAGE_KEYS_MAX = 1_000;
+
 /** Whether a watch can go on after a reply. The reply is empty only at the end of the wait. */
 export function continuesWatch(reply: ChangesReply): boolean {
   return isComplete(reply) && (reply.changes.length > 0 || (reply.receipts?.length ?? 0) > 0);
@@ -20,7 +23,7 @@ export class ChangeStream {
   readonly isWatch: boolean;
   readonly #first: ChangesRequest;
   readonly #untilMs: number;
-  #last: Pick<ChangesRequest, "since" | "session" | "wantsReceipts">;
+  #last: Pick<ChangesRequest, "since" | "session" | "wantsReceipts" | "begun">;
   #window: number;
   #bytesMax: number | undefined;
   /** The sizes of the replies that the device has not taken, and their sum. */
@@ -44,10 +47,23 @@ export class ChangeStream {
 
   /** The plain request whose reply comes next. */
   request(nowMs: number): ChangesRequest {
-    const { since, session, wantsReceipts } = this.#last;
+    const { since, session, wantsReceipts, begun } = this.#last;
     const waitMs = Math.max(0, Math.ceil(this.#untilMs - nowMs));
     const bytesMax = this.#bytesMax;
-    return { ...this.#first, since, session, wantsReceipts, waitMs, bytesMax, window: undefined };
+    const first = this.#first;
+    const isListing = !this.isWatch && first.wantsDigest !== true;
+    const limit = isListing ? Math.min(first.limit, PAGE_KEYS_MAX) : first.limit;
+    return {
+      ...first,
+      since,
+      session,
+      wantsReceipts,
+      begun,
+      limit,
+      waitMs,
+      bytesMax,
+      window: undefined,
+    };
   }
 
   /**
@@ -59,7 +75,9 @@ export class ChangeStream {
   sent(reply: ChangesReply, bytes: number, nowMs: number): boolean {
     const { next, clock } = reply;
     const session = this.#last.session?.merge(clock) ?? clock;
-    this.#last = { since: next, session, wantsReceipts: undefined };
+    const begins = !this.isWatch && this.#first.since?.size === 0;
+    const begun = this.#last.begun ?? (begins ? clock : undefined);
+    this.#last = { since: next, session, wantsReceipts: undefined, begun };
     this.#untaken.push(bytes);
     this.#untakenBytes += bytes;
     return this.isWatch ? continuesWatch(reply) && nowMs < this.#untilMs : !isComplete(reply);

@@ -8,6 +8,7 @@ import { StructureError } from "../base/errors.js";
 import type { ClientRequest, Receipt, Writer } from "../messages/client-messages.js";
 import { FEW_PREFIXES_MAX, WRITER_ID_BYTES_MAX } from "../base/limits.js";
 import { pack, unpack } from "../msgpack/msgpack.js";
+import { unsplit } from "../base/key-prefix.js";
 import { partOf } from "../base/part-of.js";
 import { arrayOf, integer, list, Mismatch } from "../schema/kind.js";
 import { type Value, ValueTag, type Version } from "../messages/value.js";
@@ -50,9 +51,31 @@ export function isReceiptsListing(prefix: string): boolean {
  * part.
  */
 export function receiptKeyIn(writerId: string, part: number, parts: number): string {
+  return receiptPrefix(writerId) + tagIn(part, parts);
+}
+
+function tagIn(part: number, parts: number): string {
   let tag = 0;
   while (partOf(String(tag), parts) !== part) tag++;
-  return `${receiptPrefix(writerId)}{${tag}}`;
+  return `{${tag}}`;
+}
+
+/** Among the receipts, so that no client can see or write such a key. */
+const ERASED_PREFIX = `${RECEIPTS_PREFIX} erased `;
+/** So many characters always fit into a key. The start of a name matches all that the name does. */
+const ERASED_LENGTH_MAX = 300;
+
+/**
+ * The delete of this key makes the servers of a part remove a name from their prefix indexes
+ * (SPEC.md R-23).
+ */
+export function erasureNotice(name: string, part: number, parts: number): string {
+  return ERASED_PREFIX + tagIn(part, parts) + name.slice(0, unsplit(name, ERASED_LENGTH_MAX));
+}
+
+/** The name in an {@link erasureNotice}; `undefined` for any other key. */
+export function erasedNameOf(key: string): string | undefined {
+  return key.startsWith(ERASED_PREFIX) ? key.slice(key.indexOf("}") + 1) : undefined;
 }
 
 /**

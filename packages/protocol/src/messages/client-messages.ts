@@ -267,6 +267,11 @@ export interface ChangesRequest {
   readonly window?: number | undefined;
   /** Whether a long reply may be a `compressedReply`. It then has more keys within `bytesMax`. */
   readonly wantsCompression?: boolean | undefined;
+  /**
+   * In a listing that started with an empty `since`: the clock of its first reply. The reply leaves
+   * out the deletes that this covers. A stream sets it by itself.
+   */
+  readonly begun?: VersionVector | undefined;
 }
 
 /** A writer that follows several prefixes, and its own receipts, at one clock. */
@@ -459,8 +464,8 @@ export interface ChangesReply {
   /** The clock that was read: the context of the changes. */
   readonly clock: VersionVector;
   /**
-   * The delete horizon: servers may have forgotten deletes up to this clock. A client that knows
-   * less may miss some, and has to list the keys again.
+   * The delete horizon: servers may have forgotten deletes of the followed keys up to this clock. A
+   * client that knows less may miss some, and has to list the keys again.
    */
   readonly floor: VersionVector;
   readonly server: string;
@@ -481,6 +486,8 @@ export interface ChangesReply {
   readonly merged?: readonly (readonly [key: string, dots: readonly Dot[]])[] | undefined;
   /** More changed keys, which the device has written on this connection. */
   readonly own?: OwnVersions | undefined;
+  /** The prefixes that `floor` concerns. Without it, any of them may lack deletes. */
+  readonly gaps?: readonly string[] | undefined;
 }
 
 export interface TraceReply {

@@ -53,7 +53,8 @@ export const ofDevices: Record<
   | "wantsReceipts"
   | "window"
   | "wantsCompression"
-  | "knowsPatterns",
+  | "knowsPatterns"
+  | "begun",
   object
 > = {
   bytesMax: count,
@@ -63,13 +64,16 @@ export const ofDevices: Record<
   window: integer(1),
   wantsCompression: boolean,
   knowsPatterns: boolean,
+  begun: packed(versionVector),
 };
 
 /** The optional fields of its reply. */
-export const forDevices: Record<"timeMs" | "digest" | "nodes" | "merged" | "own", object> = {
-  timeMs: count,
-  digest: count,
-  nodes: packed(list(node)),
-  merged: packed(list(pair(key, list(dot))), SERVER_SCAN),
-  own: packed(ownVersions, SERVER_SCAN),
-};
+export const forDevices: Record<"timeMs" | "digest" | "nodes" | "merged" | "own" | "gaps", object> =
+  {
+    timeMs: count,
+    digest: count,
+    nodes: packed(list(node)),
+    merged: packed(list(pair(key, list(dot))), SERVER_SCAN),
+    own: packed(ownVersions, SERVER_SCAN),
+    gaps: packed(list(text(0, KEY_BYTES_MAX)), SERVER_SCAN),
+  };

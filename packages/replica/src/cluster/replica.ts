@@ -347,6 +347,7 @@ export class Replica {
     // Peers learn of a fresh id only when it is on disk.
     if (this.#confirmation.isRenewing) this.#pullAnswers.clear();
     this.#pullAnswers.onStoreIdle();
+    this.#fullDisk.tickIndexes();
     this.#requests.onStoreIdle();
     return this.#fullDisk.nextBatch(() => {
       if (!this.#transfer.onStoreIdle()) this.#deleteCollector.onStoreIdle();

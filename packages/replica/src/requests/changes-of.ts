@@ -2,6 +2,7 @@
 import { CausalContext } from "@vclock/clock";
 import { type KeyChange, type Value, VALUE_BYTES_MAX } from "@vclock/protocol";
 import {
+  erasedNameOf,
   incrementIn,
   isRetryValue,
   needsSpaceFormat,
@@ -40,6 +41,10 @@ function faultOfChanges({ formatLimit }: Core, request: WriteRequest): Excess | 
   if (!allows(formatLimit, "spaceStates") && usesSpaceFormat(request)) {
     const message = whyNot(formatLimit, "spaceStates", "step-downs and deletions of spaces");
     return { code: "bad-request", message };
+  }
+  if (!allows(formatLimit, "receipts") && erasedNameOf(key) !== undefined) {
+    const message = whyNot(formatLimit, "receipts", "notices of erased users");
+    return { code: "bad-request", detail: "no-receipts", message };
   }
   const { value, add } = request.type === "update" ? request : DELETION;
   const isOwnReserved = !isRetry(request) && isReserved(value);

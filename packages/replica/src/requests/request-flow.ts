@@ -13,7 +13,7 @@ import type {
 import { StoreError } from "../errors.js";
 import type { Core } from "../state/core.js";
 import type { FullDisk } from "../state/full-disk.js";
-import { Changes } from "./changes.js";
+import { Changes } from "./changes/changes.js";
 import type { Expiries } from "./expiries.js";
 import { listKeys } from "./replies/listing.js";
 import { ReplyTooLargeError } from "./replies/read-reply.js";

@@ -2,8 +2,8 @@ import type { VersionVector } from "@vclock/clock";
 import type { ReadReply, ReadRequest } from "@vclock/protocol";
 import { compareBytes } from "../bytes/compare-bytes.js";
 import { utf8 } from "../bytes/utf8.js";
-import { changedBetween } from "../requests/changes.js";
 import type { Core } from "../state/core.js";
+import { changedBetween } from "../state/layout/index-entries.js";
 
 /**
  * Whether anything that a reply shows may have changed since a clock. Called while no batch is in

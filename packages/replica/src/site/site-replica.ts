@@ -234,6 +234,7 @@ export class SiteReplica {
 
   /** See `Replica`. */
   #onStoreIdle(): Batch | undefined {
+    this.#fullDisk.tickIndexes();
     this.#requests.onStoreIdle();
     const batch = this.#fullDisk.nextBatch(() => {
       this.#deleteCollector.onStoreIdle();

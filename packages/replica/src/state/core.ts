@@ -55,7 +55,10 @@ export function openCore(config: ReplicaConfig, store: Store): Core {
     config,
     tuning: completeTuning(tuning),
     store,
-    state: State.load({ store, recentBytesMax, mergeRules, countsUsage }, freshIdentity(config)),
+    state: State.load(
+      { store, recentBytesMax, mergeRules, countsUsage, tuning },
+      freshIdentity(config),
+    ),
     outbox: new Outbox(events),
     nowMs: 0,
     epochMs,

@@ -4,6 +4,11 @@
 import type { Dot, NodeId } from "@vclock/clock";
 import { dotKey, Table } from "./layout/keyspace.js";
 
+export interface Delete {
+  readonly dot: Dot;
+  readonly key: string;
+}
+
 type ByCounter = Map<number, string | undefined>;
 
 export class DeleteChanges {
@@ -14,6 +19,15 @@ export class DeleteChanges {
     let counters = this.#nodes.get(node);
     if (counters === undefined) this.#nodes.set(node, (counters = new Map() as ByCounter));
     counters.set(counter, key);
+  }
+
+  /** The deletes that the batch adds. */
+  remembered(): Delete[] {
+    const deletes: Delete[] = [];
+    for (const [node, counters] of this.#nodes)
+      for (const [counter, key] of counters)
+        if (key !== undefined) deletes.push({ dot: { node, counter }, key });
+    return deletes;
   }
 
   /** Calls back with each change, as the store's key of the dot and the user's key. */

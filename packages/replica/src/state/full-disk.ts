@@ -5,12 +5,14 @@
  *
  * @see SPEC.md R-12
  */
-import type { Core } from "./core.js";
+import { type Core, wallMs } from "./core.js";
 import type { Batch } from "../store.js";
 
 /** The pause after a refused batch. Without it, the process would be busy with writes that fail. */
 const RETRY_MS = 50;
 const PROBE_MS = 1_000;
+/** Clients get the last room of a disk: a build would fill it again, and fail their writes. */
+const INDEX_PAUSE_MS = 30_000;
 
 export class FullDisk {
   readonly #core: Core;
@@ -20,6 +22,7 @@ export class FullDisk {
   /** Another refusal before this time means that the disk is persistently full. */
   #doubtUntilMs = Number.NEGATIVE_INFINITY;
   #isStuck = false;
+  #indexAtMs = Number.NEGATIVE_INFINITY;
 
   constructor(core: Core) {
     this.#core = core;
@@ -49,15 +52,25 @@ export class FullDisk {
     const probe = this.#probe();
     if (probe !== undefined) return probe;
     prepare();
+    // That may have begun an install.
+    this.tickIndexes();
     const { state, formatLimit } = this.#core;
     const batch = state.seal(formatLimit.format);
     return batch !== undefined && this.#isFull ? { ...batch, reserve: true } : batch;
+  }
+
+  /** Sets what the prefix indexes may write. Called while no batch is in flight. */
+  tickIndexes(): void {
+    const { state, phase, nowMs } = this.#core;
+    const mode = phase === "serving" && nowMs >= this.#indexAtMs ? "active" : "passive";
+    state.indexes.tick(this.#isFull ? "frugal" : mode, wallMs(this.#core));
   }
 
   /** A batch was refused, and its changes are lost. */
   refused(): void {
     const { nowMs, outbox, tuning } = this.#core;
     this.#retryAtMs = nowMs + RETRY_MS;
+    this.#indexAtMs = nowMs + INDEX_PAUSE_MS;
     this.#isStuck = nowMs < this.#doubtUntilMs;
     // By then, a pull that was refused has been tried again.
     this.#doubtUntilMs = nowMs + tuning.pullTimeoutMs + PROBE_MS;

@@ -25,6 +25,8 @@ export class PendingBatch {
   identity: Identity;
   cutChanged = false;
   identityChanged = false;
+  /** Whether its clock passes deletes that this server has never seen. */
+  skipsDeletes = false;
   readonly containers: Map<string, ChangedContainer> = new Map();
   readonly deletes: DeleteChanges = new DeleteChanges();
   readonly expiries: ExpiryChanges = new ExpiryChanges();

@@ -6,6 +6,9 @@
 /** A key and a value for the store. */
 export type StorePut = readonly [storeKey: Uint8Array, value: Uint8Array];
 
+/** Adds a pair to the batch that is being sealed. Without a value, it removes the key. */
+export type Write = (storeKey: Uint8Array, value: Uint8Array | undefined) => void;
+
 export class RawWrites {
   readonly #named = new Map<string, readonly [Uint8Array, Uint8Array | undefined]>();
   readonly #filled: StorePut[] = [];
@@ -38,7 +41,7 @@ export class RawWrites {
     this.#wiped = storeKeys;
   }
 
-  forEach(write: (storeKey: Uint8Array, value: Uint8Array | undefined) => void): void {
+  forEach(write: Write): void {
     for (const [storeKey, value] of this.#named.values()) write(storeKey, value);
     for (const [storeKey, value] of this.#filled) write(storeKey, value);
     for (const storeKey of this.#wiped) write(storeKey, undefined);

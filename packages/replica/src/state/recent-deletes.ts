@@ -47,10 +47,13 @@ export class RecentDeletes {
   /**
    * The state of another server is taken in. It has forgotten deletes up to `horizon`, and those
    * beyond `clock` were never here.
+   *
+   * @returns whether there are such deletes
    */
-  joined(horizon: VersionVector, clock: VersionVector): void {
+  joined(horizon: VersionVector, clock: VersionVector): boolean {
     const missed = [...horizon].filter(([node, counter]) => counter > clock.get(node));
     if (missed.length > 0) this.#horizon = this.#horizon.merge(VersionVector.of(missed));
+    return missed.length > 0;
   }
 
   /** The node's deletes with `after < counter <= until`, in order. */
@@ -72,6 +75,6 @@ export class RecentDeletes {
 }
 
 /** The position of the first item with a larger counter. */
-export function firstAfter(kept: readonly Pick<Dot, "counter">[], counter: number): number {
+function firstAfter(kept: readonly Pick<Dot, "counter">[], counter: number): number {
   return firstWhere(kept, (each) => each.counter > counter);
 }

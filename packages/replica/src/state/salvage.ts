@@ -7,9 +7,20 @@ import { type Container, EMPTY_CONTAINER, isWhole, MISSING } from "./container.j
 import { DamagedValueError, StoreDamagedError, StoreReadError } from "../errors.js";
 import { compareBytes } from "../bytes/compare-bytes.js";
 import { utf8 } from "../bytes/utf8.js";
-import { counterOfDotKey, nodeOfDotKey, Table, tableRange, textKey } from "./layout/keyspace.js";
+import {
+  counterOfDotKey,
+  nodeOfDotKey,
+  prefixRange,
+  Table,
+  tableRange,
+  textKey,
+  textOfKey,
+} from "./layout/keyspace.js";
 import { decodeContainer } from "./layout/records.js";
 import type { Range, Store } from "../store.js";
+
+/** Reading this many bytes of a container costs as much as one more row. */
+const ROW_BYTES = 2_048;
 
 /** The container of a key on disk. Values of a damaged record are `MISSING`. */
 export function readContainer(store: Store, key: string): Container {
@@ -19,6 +30,22 @@ export function readContainer(store: Store, key: string): Container {
   } catch (error) {
     if (!(error instanceof DamagedValueError || error instanceof StoreDamagedError)) throw error;
     return salvage(store, key);
+  }
+}
+
+/** The containers on disk of the keys with a prefix, and how many rows each counts for. */
+export function* containersWith(
+  store: Store,
+  prefix: string,
+  after?: string,
+): Generator<{ key: string; container: Container; rows: number }, void> {
+  for (const [storeKey, record] of soundRange(
+    store,
+    prefixRange(Table.containers, prefix, after),
+  )) {
+    const key = textOfKey(storeKey);
+    const container = unlessDamaged(record, decodeContainer) ?? salvage(store, key);
+    yield { key, container, rows: 1 + Math.floor((record?.length ?? 0) / ROW_BYTES) };
   }
 }
 
@@ -57,4 +84,17 @@ export function readable(container: Container): Container {
   throw new StoreReadError(
     "the value is damaged: it is being fetched from the other servers, and an update or a delete replaces it",
   );
+}
+
+/** `undefined` if the record is damaged. */
+export function unlessDamaged<T>(
+  record: Uint8Array | undefined,
+  decode: (record: Uint8Array) => T,
+): T | undefined {
+  try {
+    return record && decode(record);
+  } catch (error) {
+    if (error instanceof StoreDamagedError) return undefined;
+    throw error;
+  }
 }

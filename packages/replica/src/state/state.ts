@@ -9,6 +9,7 @@ import { type Dot, type NodeId, VersionVector } from "@vclock/clock";
 import type { CarriedVersion, Pulled } from "@vclock/protocol";
 import { assert } from "../assert.js";
 import { utf8 } from "../bytes/utf8.js";
+import { DEFAULT_TUNING } from "../config.js";
 import { countConflict, withRules } from "./conflicts.js";
 import { encodeContainer } from "./layout/container-record.js";
 import { type Container, hasDot, isWhole, mergeContainers, sameDots } from "./container.js";
@@ -25,6 +26,8 @@ import {
   type Identity,
 } from "./layout/records.js";
 import { PendingBatch, raiseClocks } from "./pending-batch.js";
+import type { IndexTuning } from "./prefixes/limits.js";
+import { PrefixIndexes } from "./prefixes/prefix-indexes.js";
 import type { StorePut } from "./raw-writes.js";
 import { RecentContainers } from "./recent-containers.js";
 import { RecentDeletes } from "./recent-deletes.js";
@@ -45,6 +48,7 @@ export interface StateParts {
   readonly recentBytesMax: number;
   readonly mergeRules?: MergeRules | undefined;
   readonly countsUsage?: boolean | undefined;
+  readonly tuning?: IndexTuning;
 }
 
 export class State {
@@ -54,6 +58,7 @@ export class State {
   readonly damaged: Set<string> = new Set();
   /** What each user stores, if that is counted. */
   readonly usage: Usage | undefined;
+  readonly indexes: PrefixIndexes;
   readonly #store: Store;
   /** A cache of containers that no batch changes. */
   readonly #recent: RecentContainers;
@@ -64,7 +69,7 @@ export class State {
   #isOnDisk: boolean;
 
   private constructor(
-    { store, recentBytesMax, countsUsage }: StateParts,
+    { store, recentBytesMax, countsUsage, tuning = DEFAULT_TUNING }: StateParts,
     cut: Cut,
     identity: Identity,
     isFresh: boolean,
@@ -76,6 +81,7 @@ export class State {
     this.#durable = { cut, identity };
     this.#batch = new PendingBatch(cut, identity);
     this.usage = countsUsage === true ? new Usage(store, cut.hasUsage === true) : undefined;
+    this.indexes = new PrefixIndexes(store, cut.firstIndex, tuning);
     // Sums that were just counted go to the disk with the first batch.
     this.#batch.cutChanged = isFresh || (this.usage !== undefined && cut.hasUsage !== true);
     this.#batch.identityChanged = isFresh;
@@ -241,7 +247,7 @@ export class State {
 
   /** Joins the clock of another server whose containers are all merged. */
   join({ clock, runs, floor }: Pick<Pulled, "clock" | "runs" | "floor">): void {
-    this.forgotten.joined(floor, this.open.clock);
+    if (this.forgotten.joined(floor, this.open.clock)) this.#batch.skipsDeletes = true;
     const joined = this.open.clock.merge(clock);
     assert(joined.dominates(floor), () => "the delete horizon is beyond the clock (SPEC.md R-5)");
     this.updateCut({
@@ -292,6 +298,7 @@ export class State {
   seal(formatLimit?: number): Batch | undefined {
     assert(!this.batchIsOut, () => "sealed a batch while one is out (SPEC.md I-9)");
     const batch = this.#batch;
+    batch.cutChanged ||= this.indexes.hasWork;
     if (!batch.isChanged) return undefined;
     const puts: (readonly [Uint8Array, Uint8Array])[] = [];
     const deletes: Uint8Array[] = [];
@@ -312,6 +319,7 @@ export class State {
     });
     batch.expiries.forEach(write);
     batch.raw.forEach(write);
+    this.indexes.seal(batch, write);
     this.usage?.seal(write);
     batch.cut.hasUsage = this.usage?.isExact;
     if (batch.cutChanged) puts.push([CUT_KEY, encodeCut(batch.cut)]);
@@ -351,6 +359,7 @@ export class State {
     if (sealed.raw.changesContainers) this.#recent.clear();
     for (const { key, after } of sealed.containers.values()) this.#recent.replace(key, after);
     this.usage?.settle();
+    this.indexes.settle();
     sealed.durable();
   }
 
@@ -372,6 +381,7 @@ export class State {
     this.#batch.cutChanged = !this.#isOnDisk;
     this.#recent.clear();
     this.usage?.rollBack();
+    this.indexes.rollBack();
     sealed.refused(open);
     return true;
   }

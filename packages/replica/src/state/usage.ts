@@ -10,18 +10,16 @@
 import { pack, type Value } from "@vclock/protocol";
 import { isReceiptKey } from "@vclock/protocol/internal";
 import { utf8 } from "../bytes/utf8.js";
-import { StoreDamagedError } from "../errors.js";
 import type { Store } from "../store.js";
 import { userOf } from "../values/stamp.js";
 import type { Container } from "./container.js";
 import { prefixRange, Table, tableRange, textKey, textOfKey } from "./layout/keyspace.js";
 import { count, decodeContainer, read } from "./layout/records.js";
-import { soundRange } from "./salvage.js";
+import type { Write } from "./raw-writes.js";
+import { soundRange, unlessDamaged } from "./salvage.js";
 
 /** What a version costs besides its key and value: its dot, and its entry in the index. */
 const VERSION_BYTES = 64;
-
-type Write = (storeKey: Uint8Array, value: Uint8Array | undefined) => void;
 
 /** What a version is charged. @param value as it is stored */
 export function chargeOf(key: string, value: Value): number {
@@ -175,17 +173,5 @@ class Sums {
   rollBack(): void {
     this.#sealed.clear();
     this.#open.clear();
-  }
-}
-
-function unlessDamaged<T>(
-  record: Uint8Array | undefined,
-  decode: (record: Uint8Array) => T,
-): T | undefined {
-  try {
-    return record && decode(record);
-  } catch (error) {
-    if (error instanceof StoreDamagedError) return undefined;
-    throw error;
   }
 }

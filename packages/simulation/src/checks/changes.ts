@@ -3,6 +3,7 @@
  * true (P-10).
  */
 import { dotsEqual, type VersionVector } from "@vclock/clock";
+import { isWithin } from "@vclock/protocol/internal";
 import type { Follower, Notification } from "../cluster/followers.js";
 import type { Instance } from "../cluster/instance.js";
 import { COUNTER } from "../cluster/requests.js";
@@ -57,7 +58,7 @@ export function checkChanges(
 export function checkCopy(
   model: CausalModel,
   keys: Iterable<string>,
-  { copy, hasGap, prefix }: Follower,
+  { copy, gaps, prefixes }: Follower,
   by: string,
   cut: VersionVector,
   wallMs: number,
@@ -66,7 +67,7 @@ export function checkCopy(
     if (key === COUNTER) continue;
     const versions = copy.get(key) ?? [];
     const live = withoutHidden(
-      key.startsWith(prefix) ? model.live(key, cut) : [],
+      isWithin(prefixes, key) ? model.live(key, cut) : [],
       versions,
       wallMs,
     );
@@ -76,7 +77,7 @@ export function checkCopy(
     // After a warning about forgotten deletes, the copy can have too many versions, but not too
     // few.
     const isComplete = live.every(({ dot }) => versions.some((other) => dotsEqual(other.dot, dot)));
-    if (hasGap && isComplete) continue;
+    if (isWithin(gaps, key) && isComplete) continue;
     throw new Violation(
       "P-10",
       `${by} has sent all changes up to ${cut.toString()}, with ${has} for ${key} instead of ${demanded}`,

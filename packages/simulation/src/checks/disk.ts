@@ -9,12 +9,14 @@ import type { Instance } from "../cluster/instance.js";
 import type { CausalModel } from "../model/causal-model.js";
 import { Violation } from "../violation.js";
 import type { Knowledge } from "./knowledge.js";
+import { checkPrefixIndexes } from "./prefix-indexes.js";
 import { checkShown } from "./shows.js";
 import { checkUsage } from "./usage.js";
 
-export function checkDisk({ model, keys }: Knowledge, { label, held }: Instance): void {
+export function checkDisk({ model, keys }: Knowledge, { label, disk, held }: Instance): void {
   if (held === undefined) throw new Violation("I-3", `the disk of ${label} is empty`);
   checkContent(model, keys, label, held);
+  checkPrefixIndexes(label, disk, held, model.deletes());
 }
 
 /** @param keys all keys that clients use */

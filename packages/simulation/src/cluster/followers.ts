@@ -11,18 +11,22 @@ export class Follower {
   session: VersionVector | undefined;
   /** The client cannot have missed deletes up to here, because it had no keys before. */
   begun: VersionVector = VersionVector.empty;
-  /** Whether the client may have missed deletes. */
-  hasGap = false;
+  /** The prefixes in which the client may have missed deletes. */
+  readonly gaps: string[] = [];
+  /** Whether it has had a complete reply. */
+  hasListed = false;
   readonly copy: Map<string, readonly Version[]> = new Map();
 
   constructor(
     readonly name: string,
-    readonly prefix: string,
+    /** Only a device has several. */
+    readonly prefixes: readonly string[],
   ) {}
 
-  take({ changes, next, clock, floor }: ChangesReply): void {
+  take({ changes, next, clock, floor, gaps = this.prefixes }: ChangesReply): void {
     if (this.since.size === 0) this.begun = clock;
-    this.hasGap ||= !this.since.merge(this.begun).dominates(floor);
+    if (!this.since.merge(this.begun).dominates(floor)) this.gaps.push(...gaps);
+    this.hasListed ||= next.dominates(clock);
     for (const { key, versions } of changes) this.copy.set(key, versions);
     this.since = next;
     this.session = clock;
@@ -57,17 +61,21 @@ export class Followers {
   }
 
   /** Makes the request of an action; `undefined` while the client waits for an earlier answer. */
-  ask({ client, limit, prefix = "" }: WatchAction, label: string): Following | undefined {
-    const follower = this.#followers.get(client) ?? new Follower(client, prefix);
+  ask(action: WatchAction, label: string): Following | undefined {
+    const { client, limit, prefix: first = "", device = [] } = action;
+    const follower = this.#followers.get(client) ?? new Follower(client, [first, device].flat());
     this.#followers.set(client, follower);
     for (const following of this.#asked.values())
       if (following.follower === follower) return undefined;
     const handle = ++this.#handles;
-    const { since, session } = follower;
+    const { since, session, hasListed } = follower;
+    const [prefix = "", ...prefixes] = follower.prefixes;
+    const begun = hasListed || since.size === 0 ? undefined : follower.begun;
     const request: ChangesRequest = {
       type: "changes",
       id: handle,
-      prefix: follower.prefix,
+      prefix,
+      ...(prefixes.length > 0 && { device: { writer: client, prefixes }, unmerged: false, begun }),
       since,
       session,
       limit: Math.max(1, limit),

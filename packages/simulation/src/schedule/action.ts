@@ -74,6 +74,8 @@ export type Action =
       readonly limit: number;
       /** A client keeps the prefix of its first request. */
       readonly prefix?: string | undefined;
+      /** Makes the client a device, which also follows this prefix. */
+      readonly device?: string | undefined;
     }
   /**
    * Delivers the message at this place in the queue. With `copy`, it arrives again after all

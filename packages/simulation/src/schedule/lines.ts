@@ -9,7 +9,9 @@ type Layout<A> = { readonly [K in Exclude<keyof A, "type">]: Field<A[K]> };
 const SERVER = place(name("a server such as s1", /^s[1-9][0-9]{0,3}'?$/));
 const CLIENT = place(name("a client such as c1", /^c[1-9][0-9]{0,5}$/));
 const KEY = place(name("a key such as a", /^[a-z][a-z0-9]{0,15}$/));
-const PREFIX = option<string | undefined>("prefix", name("letters", /^[a-z]{1,16}$/), undefined);
+const LETTERS = name("letters", /^[a-z]{1,16}$/);
+const PREFIX = option<string | undefined>("prefix", LETTERS, undefined);
+const DEVICE = option<string | undefined>("device", LETTERS, undefined);
 const MS = place(wholeNumber("milliseconds, an integer"));
 const AT = option("at", wholeNumber("a place in the queue, from 0"), 0);
 const LIMIT = wholeNumber("a number of keys, from 1", 1, 1_000_000);
@@ -46,7 +48,13 @@ const LAYOUTS = {
     context: CONTEXT,
     ttlMs: option("ttlMs", wholeNumber("milliseconds", 1), 1_000),
   },
-  watch: { client: CLIENT, server: SERVER, limit: option("limit", LIMIT, 1_000), prefix: PREFIX },
+  watch: {
+    client: CLIENT,
+    server: SERVER,
+    limit: option("limit", LIMIT, 1_000),
+    prefix: PREFIX,
+    device: DEVICE,
+  },
   deliver: { ...LINK, at: AT, copy: flag("copy") },
   lose: { ...LINK, at: AT },
   commit: { server: SERVER },

@@ -4,7 +4,9 @@
 import { type CausalContext, type Dot, formatDot, VersionVector } from "@vclock/clock";
 import type { ClientReply, KeyOutcome, ReadReply, Version, WriteReply } from "@vclock/protocol";
 import { sequenceOf } from "@vclock/replica/site";
+import { inspect } from "@vclock/replica/inspect";
 import { checkCopy } from "../checks/changes.js";
+import { checkPrefixIndexes } from "../checks/prefix-indexes.js";
 import { checkSession } from "../checks/replies.js";
 import { checkHidden, checkShown, listCarried } from "../checks/shows.js";
 import { formatValue } from "../cluster/describe.js";
@@ -46,6 +48,9 @@ export class SiteSafety extends SiteKnowledge implements SiteWatch {
     const by = `${worker.label}, followed by ${follower.name},`;
     for (const { key, versions } of changes) this.checkSeen(by, key, versions, clock);
     if (!next.dominates(clock)) return;
+    const held = inspect(worker.disk);
+    // The model also has deletes that found nothing. The follower's copy shows if others are missing.
+    if (held !== undefined) checkPrefixIndexes(worker.label, worker.disk, held, held.deletes);
     const keys = [...keysOf(sites.setup), LEASE].filter((key) => sites.serves(worker, key));
     checkCopy(model, keys, follower, by, clock, EPOCH_MS + sites.nowMs);
   }

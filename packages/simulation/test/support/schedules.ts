@@ -46,6 +46,7 @@ const PARTS = {
     server,
     limit: fc.integer({ min: 1, max: 1_000 }),
     prefix: fc.constantFrom(undefined, "a", "co"),
+    device: fc.constantFrom(undefined, "a", "co"),
   },
   deliver: { ...link, at, copy: fc.boolean() },
   lose: { ...link, at },

@@ -29,14 +29,20 @@ export function simulateWatched(seed: bigint, system?: System): SimulationResult
 }
 
 /** `c` has the counter too, `l` the lease, and `z` nothing. */
-const PREFIXES = ["a", "b", "c", "l", "z", undefined];
+const PREFIXES = ["a", "b", undefined, "c", "l", "z"];
+/** The second prefixes of those followers that are devices. */
+const DEVICES = ["d", "a", "b", undefined, undefined];
 
 /**
  * Runs a seed with followers of prefixes. New ones keep coming, and some stay away for long, so
  * that many are far behind.
  */
 export function simulatePrefixes(seed: bigint, sites: boolean, system?: System): SimulationResult {
-  const { schedule } = simulate(seed, { sites, model: false, ...(!sites && { actions: ACTIONS }) });
+  const { schedule } = simulate(seed, {
+    sites,
+    model: false,
+    ...(!sites && { actions: ACTIONS, mixedActions: ACTIONS / 4 }),
+  });
   const random = new Random(seed + 2n);
   const actions = schedule.actions.flatMap((action, at): Action[] => {
     if (random.below(EVERY) > 0) return [action];
@@ -47,6 +53,7 @@ export function simulatePrefixes(seed: bigint, sites: boolean, system?: System):
       server: `s${1 + random.below(schedule.setup.servers)}`,
       limit: 1 + random.below(2),
       prefix: PREFIXES[number % PREFIXES.length],
+      device: DEVICES[number % DEVICES.length],
     };
     return [action, ...Array.from({ length: 1 + random.below(4) }, () => watch)];
   });

@@ -49,6 +49,8 @@ export interface CopySource extends Pick<Store, "get" | "range"> {
 
 export class Copying {
   readonly #source: CopySource;
+  readonly #end: Uint8Array;
+  readonly #endText: string;
   readonly #writer = new CopyWriter();
   /** Keys below it are copied. `undefined`: all are. */
   #from: Uint8Array | undefined = new Uint8Array(0);
@@ -61,7 +63,10 @@ export class Copying {
   /** Called when no batch is in flight. */
   #whenIdle: () => void = () => undefined;
 
-  constructor(source: CopySource) {
+  /** @param end the keys from here on are left out */
+  constructor(source: CopySource, end: Uint8Array = AFTER_ALL_KEYS) {
+    this.#end = end;
+    this.#endText = keyText(end);
     this.#source = source;
   }
 
@@ -104,7 +109,7 @@ export class Copying {
   }
 
   #note(key: string, valueBytes: number): void {
-    if (this.#from !== undefined && key >= this.#fromText) return;
+    if (key >= (this.#from === undefined ? this.#endText : this.#fromText)) return;
     const former = this.#changed.get(key);
     if (former === undefined) this.#memoryBytes += key.length + MEMORY_BYTES_PER_KEY;
     this.#changedBytes += valueBytes - (former ?? -key.length);
@@ -115,7 +120,7 @@ export class Copying {
   #walk(from: Uint8Array): Uint8Array {
     const puts: (readonly [Uint8Array, Uint8Array])[] = [];
     let bytes = 0;
-    for (const pair of this.#source.range({ from, to: AFTER_ALL_KEYS })) {
+    for (const pair of this.#source.range({ from, to: this.#end })) {
       puts.push(pair);
       bytes += pair[0].length + pair[1].length;
       if (puts.length < RECORD_PAIRS_MAX && bytes < RECORD_BYTES_MAX) continue;

@@ -1,5 +1,5 @@
 /** The route that erases an end user. */
-import { erase } from "../../clients/erase.js";
+import { erase, eraseFromIndexes } from "../../clients/erase.js";
 import { fateOf, prepareSpaces, type SharedSpaces } from "../../clients/erase-spaces.js";
 import { spacesOf, stemOf } from "../../clients/user-spaces.js";
 import { type Field, OPTIONAL_STRING, type Schema } from "../fields.js";
@@ -58,7 +58,7 @@ export const eraseUser: PublicRoute = publicRoute("POST /v1/erase", {
   },
   reply: asJson(object(ERASED, { ownQuota: OWN_QUOTA })),
   async run(call, { user, shared, dryRun }) {
-    const { access, log, status } = call.services;
+    const { access, log, status, site } = call.services;
     const prefixes = access.prefixesOwnedBy(user);
     if (prefixes === undefined) throw notAnEndUser(user);
     const ask = askingAsServer(call);
@@ -76,6 +76,8 @@ export const eraseUser: PublicRoute = publicRoute("POST /v1/erase", {
     });
     const kept = new Set(spaces.flatMap((each) => (each.outcome === "kept" ? each.prefix : [])));
     const erased = await erase(ask, user, prefixes, { kept, isDryRun: dryRun });
+    if (!dryRun)
+      await eraseFromIndexes(ask, user, prefixes, site()?.parts ?? 1).catch(unlessOldFormat);
     if (!dryRun) log.info({ event: "user-erased", user, ...erased }, `erased the data of ${user}`);
     const unreachable = status().peers.flatMap(({ name, up }) => (up ? [] : name));
     const quota = access.list?.quotas.get(user);
@@ -83,3 +85,8 @@ export const eraseUser: PublicRoute = publicRoute("POST /v1/erase", {
     return jsonReply({ user, ...erased, unreachable, spaces, dryRun, ...remains });
   },
 });
+
+/** Below the format of receipts, there are no notices, and indexes keep a name until it expires. */
+function unlessOldFormat(error: unknown): void {
+  if (!(error instanceof HttpError && error.details["detail"] === "no-receipts")) throw error;
+}

@@ -7,7 +7,7 @@ import {
   type NodeId,
   VersionVector,
 } from "@vclock/clock";
-import { fingerprintOfValue } from "@vclock/protocol/internal";
+import { fingerprintOfValue, isWithin } from "@vclock/protocol/internal";
 import { withinTest } from "../key-order.js";
 import { listPaused, pausedAt } from "../paused.js";
 import type { StoredVersion, StateChanges } from "../state.js";
@@ -88,7 +88,7 @@ function isUnexplained(delta: StateChanges, pull: Pull, key: string, nowMs: numb
   const hasGone = listUnmatched(old, fresh, common, nowMs).length > 0 && !pull.reported.has(key);
   const hasCome = listUnmatched(fresh, old, common, nowMs).length > 0;
   if (hasCome) return hasGone || pull.since.dominates(clock);
-  return hasGone && !pull.hasGap;
+  return hasGone && !isWithin(pull.gaps, key);
 }
 
 /** The versions that a clock covers and that the others lack, unless they may have expired. */

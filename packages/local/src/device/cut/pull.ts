@@ -1,6 +1,6 @@
 /**
  * A pull from the device's cut to a newer one. It _follows_ the changes of the prefixes that the
- * cut has, lists the others, and _compares_ everything if a change may have been missed. It
+ * cut has, lists the others, and _compares_ those in which a change may have been missed. It
  * continues after any error, at any server. Nothing is stored until it is complete.
  *
  * @see SPEC.md D-5, D-10
@@ -47,8 +47,8 @@ export class Pull {
   confirmed: VersionVector;
   /** Whether the pull has moved to a server that lacks a part of the session. */
   isMoved = false;
-  /** Whether the servers may have forgotten deletes that the pull has not received. */
-  hasGap = false;
+  /** The prefixes in which the servers may have forgotten deletes that the pull has not received. */
+  gaps: readonly string[] = [];
   /** Whether all replies have named the parts of merged values. */
   isExact = true;
   /** Whether the receipt of the last push is missing, although the servers have its dot. */
@@ -73,6 +73,8 @@ export class Pull {
   /** Whether the followed prefixes are complete up to the session. */
   #isLevel: boolean;
   #mustCompare: boolean;
+  /** The gaps that no comparison has begun for. */
+  #newGaps: readonly string[] = [];
   /** How many bytes had arrived when its size was last checked. */
   #checkedAtBytes = 0;
 
@@ -262,9 +264,13 @@ export class Pull {
     for (const receipt of reply.receipts ?? []) this.receipts.set(formatDot(receipt.dot), receipt);
     if (listing === undefined) this.#follow(reply, nowMs);
     else this.#list(listing, reply, nowMs);
-    if (!this.#mustCompare || !this.#isLevel || this.#listing !== undefined) return;
+    if (!this.#isLevel || this.#listing !== undefined) return;
+    const doubted = this.#followed.filter(
+      (each) => this.#mustCompare || isWithin(this.#newGaps, each),
+    );
     this.#mustCompare = false;
-    this.#listing = new Listing(this.#followed, true, this.since);
+    this.#newGaps = [];
+    if (doubted.length > 0) this.#listing = new Listing(doubted, true, this.since);
   }
 
   #knows(run: string): boolean {
@@ -304,7 +310,9 @@ export class Pull {
     return [...this.receipts.values()].every(({ dot }) => this.since.covers(dot));
   }
 
-  #checkDeleteHorizon({ floor }: ChangesReply, known: VersionVector): void {
-    if (!known.dominates(floor)) this.hasGap = this.#mustCompare = true;
+  #checkDeleteHorizon({ floor, gaps = [""] }: ChangesReply, known: VersionVector): void {
+    if (known.dominates(floor)) return;
+    this.gaps = union(this.gaps, gaps);
+    this.#newGaps = union(this.#newGaps, gaps);
   }
 }

@@ -11,12 +11,16 @@ import { soundRange } from "../../state/salvage.js";
 import { ruleFor } from "../../values/merge-rules.js";
 import { shown, unhidden } from "./shown.js";
 
-/** @param reply its changes include the keys of the device's receipts */
+/**
+ * @param reply its changes include the keys of the device's receipts
+ * @param more the `digest` is that of the page's versions which are not among the changes
+ */
 export function deviceReply(
   core: Core,
   request: ChangesRequest,
   { writer }: Device,
   reply: ChangesReply,
+  more: Pick<ChangesReply, "gaps" | "digest">,
 ): ChangesReply {
   const changes = reply.changes.filter(({ key }) => !isReceiptKey(key));
   const ofReceipts =
@@ -41,6 +45,8 @@ export function deviceReply(
     next,
     clock,
     floor,
+    gaps: more.gaps,
+    digest: request.wantsDigest === true ? more.digest : undefined,
     server,
     unmerged,
     receipts: ofReceipts.flatMap(({ versions }) => receiptsOf(versions)),

@@ -41,6 +41,10 @@ export const TABLE_FORMATS: Readonly<Record<keyof typeof Table, number>> = {
   stageDeletes: 1,
   versions: 1,
   expiries: 2,
+  // Earlier releases ignore these, and their first write invalidates them (`Cut.firstIndex`).
+  prefixHeads: 1,
+  prefixVersions: 1,
+  prefixDeletes: 1,
 };
 
 export const VALUE_FORMATS: Readonly<Record<Interpreted["type"], number>> = {

@@ -47,3 +47,16 @@ export function indexEntries(
     .filter(({ dot }) => dot.counter <= reach)
     .sort((a, b) => a.dot.counter - b.dot.counter);
 }
+
+/**
+ * A node's index entries in a range of counters: live versions, remembered deletes, and recently
+ * forgotten deletes.
+ */
+export function changedBetween(
+  core: Core,
+  node: NodeId,
+  after: number,
+  until: number,
+): IndexEntry[] {
+  return indexEntries(core, node, after, until, core.state.forgotten.between(node, after, until));
+}

@@ -10,6 +10,9 @@
  * | `stage` | user's key | a container in the staging area |
  * | `stageDeletes` | dot | user's key |
  * | `meta` | a name | one record |
+ * | `prefixHeads` | id of a prefix index | its head |
+ * | `prefixVersions` | that id, a space, dot | a row of its versions |
+ * | `prefixDeletes` | that id, a space, dot | a delete that it keeps |
  *
  * A dot is its node id in UTF-8, a zero byte, and its counter in eight bytes, so that a node's dots
  * lie together in order.
@@ -29,6 +32,9 @@ export const Table = {
   stage: 0x73,
   stageDeletes: 0x74,
   versions: 0x76,
+  prefixHeads: 0x77,
+  prefixVersions: 0x78,
+  prefixDeletes: 0x79,
 } as const;
 export type Table = (typeof Table)[keyof typeof Table];
 
@@ -116,6 +122,35 @@ export function expiryOfKey(storeKey: Uint8Array): { node: NodeId; counter: numb
   };
 }
 
+/** The keys from here on are those of prefix indexes. A store is complete without them. */
+export const DERIVED_FROM: Uint8Array = Uint8Array.of(Table.prefixHeads);
+
+export function headKey(id: number): Uint8Array {
+  return textKey(Table.prefixHeads, String(id));
+}
+
+/** `undefined` for any other record of that table. */
+export function idOfHeadKey(storeKey: Uint8Array): number | undefined {
+  const id = Number(String.fromCharCode(...storeKey.subarray(1)));
+  return Number.isSafeInteger(id) ? id : undefined;
+}
+
+/** The store's key for a row of a prefix index. */
+export function rowKey(table: Table, id: number, { node, counter }: Dot): Uint8Array {
+  return counterKey(table, utf8(`${id} ${node}`), counter);
+}
+
+/** What a store's key of {@link rowKey} says. */
+export function rowOfKey(storeKey: Uint8Array): { id: number; dot: Dot } {
+  const name = nodeOfDotKey(storeKey);
+  const node = name.slice(name.indexOf(" ") + 1) as NodeId;
+  return { id: Number.parseInt(name, 10), dot: { node, counter: counterOfDotKey(storeKey) } };
+}
+
+export function rowsOfIndex(table: Table, id: number): Range {
+  return prefixRange(table, `${id} `, undefined);
+}
+
 /** All of a table. */
 export function tableRange(table: Table): Range {
   return { from: Uint8Array.of(table), to: Uint8Array.of(table + 1) };
@@ -148,7 +183,10 @@ function encodedId(node: NodeId): Uint8Array {
 }
 
 function nodeKey(table: Table, node: NodeId, counter: number): Uint8Array {
-  const id = encodedId(node);
+  return counterKey(table, encodedId(node), counter);
+}
+
+function counterKey(table: Table, id: Uint8Array, counter: number): Uint8Array {
   const { length } = id;
   const key = sharedBytes(1 + length + 1 + COUNTER_BYTES);
   key[0] = table;

@@ -52,6 +52,13 @@ export interface Cut {
   readonly awaited?: VersionVector | undefined;
   /** Whether the store's sums of what each user stores are those of its containers. */
   readonly hasUsage?: boolean | undefined;
+  /**
+   * The lowest id of a valid prefix index. A release without indexes drops this field when it
+   * writes, and then none is valid.
+   *
+   * @internal
+   */
+  readonly firstIndex?: number | undefined;
 }
 
 export const EMPTY_CUT: Cut = {
@@ -170,9 +177,15 @@ export function encodeCut(cut: Cut): Uint8Array {
     cut.merged,
     flat(Object.entries(cut.mergeRules)),
     ...(cut.awaited === undefined ? [] : [flat(cut.awaited)]),
-    ...(cut.receipts || cut.hasUsage ? [cut.receipts ?? 0] : []),
-    ...(cut.hasUsage ? [true] : []),
+    ...laterFields(cut),
   ]);
+}
+
+/** The fields that later releases have added, up to the last one that is set. */
+function laterFields({ receipts = 0, hasUsage = false, firstIndex }: Cut): Plain[] {
+  if (firstIndex !== undefined) return [receipts, hasUsage, firstIndex];
+  if (hasUsage) return [receipts, hasUsage];
+  return receipts === 0 ? [] : [receipts];
 }
 
 export function decodeCut(bytes: Uint8Array): Cut {
@@ -180,11 +193,13 @@ export function decodeCut(bytes: Uint8Array): Cut {
   const [format, clock, runs, floor, keys, conflicts, deletes, merged = 0, rules = [], ...rest] =
     list(read(bytes));
   if (format !== AWAITING_FORMAT) checkFormat(format);
-  const [awaited, receipts, hasUsage] = format === AWAITING_FORMAT ? rest : [undefined, ...rest];
+  const [awaited, receipts, hasUsage, firstIndex] =
+    format === AWAITING_FORMAT ? rest : [undefined, ...rest];
   return {
     ...(format === AWAITING_FORMAT && { awaited: clockFromPlain(awaited) }),
     ...(receipts !== undefined && { receipts: count(receipts) }),
     ...(hasUsage === true && { hasUsage }),
+    ...(firstIndex !== undefined && { firstIndex: count(firstIndex) }),
     clock: clockFromPlain(clock),
     runs: new Map(pairs(runs).map(([node, run]) => [id(node), text(run)])),
     floor: clockFromPlain(floor),

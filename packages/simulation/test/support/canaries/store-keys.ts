@@ -10,6 +10,9 @@ const TABLES = {
   s: "stage",
   t: "stageDeletes",
   v: "versions",
+  w: "prefixHeads",
+  x: "prefixVersions",
+  y: "prefixDeletes",
 } as const;
 type TableName = (typeof TABLES)[keyof typeof TABLES];
 

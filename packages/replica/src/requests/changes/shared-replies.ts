@@ -7,7 +7,7 @@
 import type { VersionVector } from "@vclock/clock";
 import type { ChangesReply, ChangesRequest } from "@vclock/protocol";
 import { isComplete, isReceiptKey, isWithin, stubOf } from "@vclock/protocol/internal";
-import { bytesOfValues } from "../state/container.js";
+import { bytesOfValues } from "../../state/container.js";
 import type { RecentChanges } from "./recent-changes.js";
 
 /** Longer replies are made for each device, so that they count towards the limits of a step. */
@@ -88,9 +88,9 @@ export class SharedReplies {
     const keys = new Set<string>();
     for (const [node, until] of clock) {
       const after = since.get(node);
-      const entries = after < until ? this.#recent.between(node, after, until)?.entries : [];
+      const entries = after < until ? this.#recent.between(node, after, until) : [];
       if (entries === undefined) return undefined;
-      for (const { key } of entries) if (key !== undefined) keys.add(key);
+      for (const { key } of entries) keys.add(key);
     }
     const marked = Array.from(keys, (key, at) => ({
       key,

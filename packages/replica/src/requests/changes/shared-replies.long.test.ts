@@ -1,9 +1,9 @@
 /** Followers that are woken together, and requests that stand. @see SPEC.md R-24 */
 import type { ChangesReply, ChangesRequest } from "@vclock/protocol";
 import { expect, it } from "vitest";
-import { Cluster } from "../../test/support/cluster.js";
-import { changesRequest } from "../../test/support/follower.js";
-import { valueOf } from "../../test/support/values.js";
+import { Cluster } from "../../../test/support/cluster.js";
+import { changesRequest } from "../../../test/support/follower.js";
+import { valueOf } from "../../../test/support/values.js";
 
 const WAIT_MS = 5_000;
 

@@ -1,9 +1,9 @@
 /** What following a prefix costs, in records that are read, and that it skips nothing. */
 import { CausalContext } from "@vclock/clock";
 import { describe, expect, it, vi } from "vitest";
-import { updateOf, writerOf } from "../../test/support/changes.js";
-import { Cluster } from "../../test/support/cluster.js";
-import { changesRequest, Follower } from "../../test/support/follower.js";
+import { updateOf, writerOf } from "../../../test/support/changes.js";
+import { Cluster } from "../../../test/support/cluster.js";
+import { changesRequest, Follower } from "../../../test/support/follower.js";
 import { isWithin } from "@vclock/protocol/internal";
 
 const PAGE = { limit: 8 };
@@ -121,10 +121,11 @@ it("an update is read once, and all that wait for it get the same objects", () =
   expect(new Set(replies.map(({ next }) => next)).size).toBe(1);
 });
 
-it("a device gets long pages, and one step answers only a few of those", () => {
+it("a device gets long pages, and one step answers only one of those", () => {
   const cluster = new Cluster(1);
   const { world } = cluster;
   write(cluster, names("p/", 4_100));
+  new Follower(cluster, "p/", { writer: "first", prefixes: [] }).catchUp("s1");
   const clients = Array.from({ length: 10 }, (_, at) => 100_000 + at);
   const inputs = clients.map((client) => {
     const device = { writer: `phone${client}`, prefixes: [] };
@@ -133,10 +134,9 @@ it("a device gets long pages, and one step answers only a few of those", () => {
   });
   const answered = (): number => clients.filter((client) => world.answer(client)).length;
   world.step("s1", inputs);
-  expect(answered()).toBe(4);
+  expect(answered()).toBe(1);
   expect(cluster.answered(100_000, "changesReply").changes).toHaveLength(4_000);
-  world.pass(1);
-  world.pass(1);
+  for (let step = 1; step < 10; step++) world.pass(1);
   expect(answered()).toBe(10);
 });
 
@@ -211,7 +211,7 @@ describe("beside the receipts of 200 devices", () => {
 });
 
 it.each(Array.from({ length: 10 }, (_, seed) => seed + 1))(
-  "keys that change in the middle of a search are not skipped (seed %i)",
+  "keys that change in the middle of a build are not skipped (seed %i)",
   (seed) => {
     let state = Math.imul(seed, 2_654_435_761) >>> 0;
     const random = (n: number): number => {

@@ -1,9 +1,9 @@
 /** Following the changes: nothing is skipped, whoever answers. */
 import { VersionVector } from "@vclock/clock";
 import { describe, expect, it } from "vitest";
-import { RecentDeletes } from "../state/recent-deletes.js";
-import { Cluster } from "../../test/support/cluster.js";
-import { changesRequest, Follower } from "../../test/support/follower.js";
+import { RecentDeletes } from "../../state/recent-deletes.js";
+import { Cluster } from "../../../test/support/cluster.js";
+import { changesRequest, Follower } from "../../../test/support/follower.js";
 
 function keysOf(cluster: Cluster, server: string): Map<string, readonly string[]> {
   const copy = new Map<string, readonly string[]>();

@@ -1,0 +1,82 @@
+/** Sources of one node's operations, in order of their counters, and the merge of several. */
+import type { Dot } from "@vclock/clock";
+
+export interface Entry {
+  readonly counter: number;
+  /** A prefix index has a version's hash instead. Its key is in the main index. */
+  readonly key?: string;
+  readonly hash?: number;
+  readonly isDelete?: boolean;
+}
+
+export type KeyedEntry = Entry & { readonly key: string };
+
+export function entryOf(operation: { dot: Dot; key: string; isDelete?: boolean }): KeyedEntry {
+  const { dot, key, isDelete = false } = operation;
+  return { counter: dot.counter, key, isDelete };
+}
+
+/** Gives its entries a few at a time, and keeps no range of the store open in between. */
+export type Source = Iterable<readonly Entry[]>;
+
+/** How many entries a source reads at a time. It starts with a few, because most pages are short. */
+const STRETCH = { first: 8, max: 256 };
+
+/** @param read returns the next entries after a counter. Fewer than `take` are the last */
+export function* inStretches(
+  after: number,
+  read: (after: number, take: number) => readonly Entry[],
+): Source {
+  let next: number | undefined = after;
+  for (let take = STRETCH.first; next !== undefined; take = Math.min(2 * take, STRETCH.max)) {
+    const entries = read(next, take);
+    yield entries;
+    next = entries[take - 1]?.counter;
+  }
+}
+
+/** The entries of several sources in order, each counter once. */
+export class MergedEntries {
+  readonly #cursors: Cursor[];
+  #after: number;
+
+  constructor(sources: readonly Source[], after: number) {
+    const cursors = sources.map((source) => new Cursor(source));
+    this.#cursors = cursors.filter((cursor) => cursor.firstAfter(after) !== undefined);
+    this.#after = after;
+  }
+
+  next(): Entry | undefined {
+    let first: Entry | undefined;
+    for (const cursor of this.#cursors) {
+      const entry = cursor.firstAfter(this.#after);
+      if (entry !== undefined && (first === undefined || entry.counter < first.counter))
+        first = entry;
+    }
+    if (first !== undefined) this.#after = first.counter;
+    return first;
+  }
+}
+
+class Cursor {
+  readonly #source: Iterator<readonly Entry[], undefined>;
+  /** `undefined` at the end. */
+  #entries: readonly Entry[] | undefined = [];
+  #at = 0;
+
+  constructor(source: Source) {
+    this.#source = source[Symbol.iterator]();
+  }
+
+  firstAfter(counter: number): Entry | undefined {
+    while (this.#entries !== undefined) {
+      for (; this.#at < this.#entries.length; this.#at++) {
+        const entry = this.#entries[this.#at] as Entry;
+        if (entry.counter > counter) return entry;
+      }
+      this.#entries = this.#source.next().value;
+      this.#at = 0;
+    }
+    return undefined;
+  }
+}

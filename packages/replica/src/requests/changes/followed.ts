@@ -1,0 +1,128 @@
+/**
+ * What a request for changes follows, which prefix indexes it gets, and which deletes it may miss.
+ *
+ * @see SPEC.md R-25
+ */
+import { VersionVector } from "@vclock/clock";
+import type { ChangesReply, ChangesRequest } from "@vclock/protocol";
+import {
+  hasPrefix,
+  isReceiptKey,
+  isWithin,
+  patternFilter,
+  prefixesOf,
+  receiptPrefix,
+  spaceKeyOf,
+} from "@vclock/protocol/internal";
+import type { Core } from "../../state/core.js";
+import type { Head } from "../../state/prefixes/head.js";
+import type { WaitingRequest } from "../waiting-request.js";
+
+type Floor = Pick<ChangesReply, "floor" | "gaps">;
+/** By prefix, a clock that covers the deletes which a page has left out. */
+type Omitted = ReadonlyMap<string, VersionVector>;
+
+const NO_GAP: Floor = { floor: VersionVector.empty, gaps: undefined };
+const NONE_OMITTED: Omitted = new Map();
+
+export class Followed {
+  readonly request: ChangesRequest;
+  /** Those of the request, without the ones that lie within another. */
+  readonly prefixes: readonly string[];
+  /** The prefix of a device's receipts. */
+  readonly receipts: string | undefined;
+  /** The prefixes, and then that of the receipts. */
+  readonly all: readonly string[];
+  readonly #core: Core;
+  readonly #user: string | undefined;
+  readonly #matches: (key: string) => boolean;
+
+  constructor(core: Core, { request, origin }: WaitingRequest) {
+    this.#core = core;
+    this.#user = origin.user;
+    this.request = request as ChangesRequest;
+    const { device, pattern } = this.request;
+    this.prefixes = outermost(prefixesOf(this.request));
+    this.receipts = device && receiptPrefix(device.writer);
+    this.all = this.receipts === undefined ? this.prefixes : [...this.prefixes, this.receipts];
+    this.#matches = patternFilter(pattern);
+  }
+
+  /** Whether the request is a page of a device's first listing of its prefixes. */
+  get isFirstListing(): boolean {
+    const { device, since, begun, waitMs } = this.request;
+    return device !== undefined && waitMs === 0 && (begun !== undefined || since?.size === 0);
+  }
+
+  get wantsDigest(): boolean {
+    return this.request.device !== undefined && this.request.wantsDigest === true;
+  }
+
+  has(key: string): boolean {
+    // Short prefixes also match the receipts of other writers.
+    if (isReceiptKey(key)) return this.receipts !== undefined && hasPrefix(key, this.receipts);
+    return isWithin(this.prefixes, key) && this.#matches(key);
+  }
+
+  /** The index that keeps the deletes of one of the prefixes. */
+  deletesOf(prefix: string): Head | undefined {
+    const { indexes } = this.#core.state;
+    return indexes.find({ prefix, pattern: this.request.pattern }) ?? indexes.find({ prefix });
+  }
+
+  /**
+   * Starts the indexes that this follower will need when it returns. A device compares its copy
+   * after every restart, so it needs the versions. For others, deletes are kept, which costs an
+   * update nothing.
+   */
+  register(): void {
+    const { device, since, waitMs, pattern } = this.request;
+    if (device !== undefined) {
+      if (since !== undefined) this.indexVersions();
+    } else if (waitMs > 0 || pattern !== undefined) this.#index("deletes", pattern);
+  }
+
+  indexVersions(): void {
+    this.#index("building", undefined);
+  }
+
+  /**
+   * The delete horizon of a reply. A delete is missing only if neither the store nor the prefix's
+   * index has it. A device gets only the horizons beyond its `since`, with their prefixes, so
+   * devices without a gap can share a reply.
+   */
+  floor(omitted: Omitted = NONE_OMITTED): Floor {
+    const { device, prefix: first, since = VersionVector.empty } = this.request;
+    const { horizon } = this.#core.state.forgotten;
+    const floorOf = (prefix: string): VersionVector => {
+      const forgotten = this.deletesOf(prefix)?.horizon.meet(horizon) ?? horizon;
+      return omitted.get(prefix)?.merge(forgotten) ?? forgotten;
+    };
+    if (device === undefined) return { floor: floorOf(first) };
+    if (omitted.size === 0 && since.dominates(horizon)) return NO_GAP;
+    const gaps = this.prefixes.filter((prefix) => !since.dominates(floorOf(prefix)));
+    if (gaps.length === 0) return NO_GAP;
+    const floor = gaps.reduce((all, prefix) => all.merge(floorOf(prefix)), VersionVector.empty);
+    const isAll = gaps.length === this.prefixes.length;
+    return { floor, gaps: isAll || this.isFirstListing ? undefined : gaps };
+  }
+
+  #index(stage: "deletes" | "building", pattern: string | undefined): void {
+    const { indexes, durable } = this.#core.state;
+    for (const prefix of this.prefixes)
+      if (!isPresence(prefix))
+        indexes.follow({ prefix, pattern }, stage, this.#user, durable.clock);
+  }
+}
+
+/** Presence has few keys, which change all the time. An index would cost more than it saves. */
+export function isPresence(prefix: string): boolean {
+  return prefix.includes("}+") && spaceKeyOf(prefix)?.part === "presence";
+}
+
+function outermost(prefixes: readonly string[]): string[] {
+  const kept: string[] = [];
+  for (const prefix of prefixes.toSorted())
+    if (!isWithin(kept.slice(-1), prefix)) kept.push(prefix);
+  return kept;
+}

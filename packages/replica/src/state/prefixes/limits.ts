@@ -1,0 +1,68 @@
+/**
+ * The limits of prefix indexes. A follower without an index still gets all changes, or a gap. It
+ * only costs more.
+ */
+import { isMemberName } from "@vclock/protocol/internal";
+import type { Tuning } from "../../config.js";
+import type { Catalog } from "./catalog.js";
+import type { Head, Scope } from "./head.js";
+
+export const DAY_MS: number = 24 * 60 * 60 * 1_000;
+export const KEPT_MS: number = 30 * DAY_MS;
+const UNUSED_MS = 90 * DAY_MS;
+/** While a limit is reached, an unused index makes room much sooner. */
+const CROWDED_UNUSED_MS = 2 * DAY_MS;
+
+const INDEXES_MAX = 100_000;
+/** A service, or a server without an access file, has one user for all its devices. */
+const USER_INDEXES_MAX = { endUser: 1_024, other: INDEXES_MAX / 2 };
+/** Of the indexes that only keep deletes. */
+const USER_WATCHES_MAX = 64;
+/** A write changes every index around its key. */
+const DEPTH_MAX = 8;
+
+const DELETES_MIN = 1_024;
+/** An index without versions does not know its size. It keeps this many times the minimum. */
+const UNSIZED_FACTOR = 64;
+/** Beyond this total, every index keeps only the minimum. */
+const ALL_DELETES_MAX = 4_000_000;
+
+/** The sizes follow from these, so that a simulation with tight limits reaches every case. */
+export type IndexTuning = Pick<Tuning, "applyKeysMax" | "rememberedDeletesMax">;
+
+/** Whether there is room for another index of this owner and kind. */
+export function hasRoomFor(catalog: Catalog, head: Pick<Head, "owner" | "stage">): boolean {
+  const ofUser = USER_INDEXES_MAX[isMemberName(head.owner ?? "") ? "endUser" : "other"];
+  const max = head.stage === "deletes" ? USER_WATCHES_MAX : ofUser;
+  return catalog.heads.size < INDEXES_MAX && catalog.countLike(head) < max;
+}
+
+/** Whether too many indexes of shorter prefixes enclose this one. */
+export function isTooDeep(catalog: Catalog, { prefix, pattern }: Scope): boolean {
+  const encloses = (head: Head): boolean => head.pattern === pattern && head.prefix !== prefix;
+  return catalog.around(prefix).filter(encloses).length >= DEPTH_MAX;
+}
+
+export function isUnused(catalog: Catalog, head: Head, wallMs: number): boolean {
+  const unusedMs = wallMs - head.usedAtMs;
+  return unusedMs > UNUSED_MS || (unusedMs > CROWDED_UNUSED_MS && !hasRoomFor(catalog, head));
+}
+
+/** How many deletes an index keeps. With more, comparing the prefix costs about as much. */
+export function deletesMax(catalog: Catalog, head: Head, tuning: IndexTuning): number {
+  const min = Math.min(DELETES_MIN, tuning.rememberedDeletesMax);
+  if (catalog.deletes > ALL_DELETES_MAX) return min;
+  return head.stage === "complete"
+    ? Math.max(min, Math.floor(head.versions / 4))
+    : UNSIZED_FACTOR * min;
+}
+
+/** How many keys or rows one job of upkeep reads for one batch. Requests wait meanwhile. */
+export function stepSize({ applyKeysMax }: IndexTuning): number {
+  return Math.max(1, Math.min(applyKeysMax, 2_048));
+}
+
+/** How many versions share a row. A write rewrites up to two rows. */
+export function rowSize({ applyKeysMax }: IndexTuning): number {
+  return Math.max(2, Math.min(applyKeysMax, 128));
+}

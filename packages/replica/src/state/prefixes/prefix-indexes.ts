@@ -1,0 +1,201 @@
+/**
+ * An index for each followed prefix, so that a device costs what it follows.
+ *
+ * The main index has the dots of all users. When Ann's phone returns, finding her 30 edits there
+ * means reading all that the others have written meanwhile. The index of `users/ann/` has only the
+ * dots of her versions, with their hashes for digests, and keeps her recent deletes.
+ *
+ * Indexes are derived, and each server has its own. Their rows change only here, when a batch is
+ * sealed, so they go back in time with the data. In doubt, an index is dropped, and its next
+ * follower has it built again.
+ *
+ * @see SPEC.md R-25
+ */
+import type { VersionVector } from "@vclock/clock";
+import { erasedNameOf, isReceiptKey, patternFilter } from "@vclock/protocol/internal";
+import type { Store } from "../../store.js";
+import type { Delete } from "../delete-changes.js";
+import type { PendingBatch } from "../pending-batch.js";
+import type { Write } from "../raw-writes.js";
+import { Catalog } from "./catalog.js";
+import { Erasure } from "./erasure.js";
+import type { Head, Scope, Stage } from "./head.js";
+import { addDeletes, covering } from "./kept-deletes.js";
+import {
+  DAY_MS,
+  deletesMax,
+  hasRoomFor,
+  type IndexTuning,
+  isTooDeep,
+  rowSize,
+  stepSize,
+} from "./limits.js";
+import { Upkeep } from "./upkeep.js";
+import { VersionChanges } from "./version-changes.js";
+
+/**
+ * What the indexes may do. In every mode, they follow the changes of each batch.
+ *
+ * - `active`: they may also cause writes of their own.
+ * - `passive`: nothing more, as during an install.
+ * - `frugal`: they keep no more deletes either, so that a delete frees room on a full disk.
+ */
+export type Mode = "active" | "passive" | "frugal";
+
+export class PrefixIndexes {
+  readonly #store: Store;
+  readonly #tuning: IndexTuning;
+  readonly #catalog: Catalog;
+  readonly #upkeep: Upkeep;
+  readonly #erasure: Erasure;
+  #mode: Mode = "passive";
+  #wallMs = 0;
+  /** Covers all deletes so far, once it is known. It is the horizon of a new index. */
+  #deletedUntil: VersionVector | undefined;
+
+  /** @param firstId from the cut @throws StoreReadError */
+  constructor(store: Store, firstId: number | undefined, tuning: IndexTuning) {
+    this.#store = store;
+    this.#tuning = tuning;
+    this.#catalog = new Catalog(store, firstId);
+    this.#upkeep = new Upkeep(store, this.#catalog, tuning);
+    this.#erasure = new Erasure(store, this.#catalog);
+  }
+
+  /** Whether they need a batch, even if nothing else has changed. */
+  get hasWork(): boolean {
+    if (this.#mode !== "active") return false;
+    return this.#catalog.changed.size > 0 || this.#upkeep.hasWork || this.#erasure.hasWork;
+  }
+
+  /** Called while no batch is in flight, before the next is sealed. */
+  tick(mode: Mode, wallMs: number): void {
+    this.#mode = mode;
+    this.#wallMs = Math.max(0, Math.floor(wallMs));
+    if (mode === "active") this.#upkeep.sweep(this.#wallMs);
+  }
+
+  find(scope: Scope): Head | undefined {
+    return this.#catalog.find(scope);
+  }
+
+  /** Whether an index is worth waiting for. */
+  isBuilding(id: number): boolean {
+    return this.#mode === "active" && this.#catalog.building.has(id);
+  }
+
+  /**
+   * Notes that a user follows some keys, and starts their index if the limits allow it. Called
+   * while no batch is in flight, and the server serves.
+   *
+   * @param stage `building` if the follower needs the versions
+   * @param clock the durable one
+   */
+  follow(
+    scope: Scope,
+    stage: Exclude<Stage, "complete">,
+    owner: string | undefined,
+    clock: VersionVector,
+  ): void {
+    const catalog = this.#catalog;
+    const head = this.touch(scope);
+    if (head !== undefined && (head.stage !== "deletes" || stage === "deletes")) return;
+    if (this.#mode !== "active" || !hasRoomFor(catalog, { owner, stage })) return;
+    if (head !== undefined) return catalog.update(head.id, { owner, stage });
+    if (isTooDeep(catalog, scope)) return;
+    this.#deletedUntil ??= clock;
+    const { prefix, pattern } = scope;
+    const horizon = this.#deletedUntil.meet(clock);
+    const counts = { versions: 0, deletes: 0, oldestAtMs: 0, usedAtMs: this.#wallMs };
+    catalog.add({ prefix, pattern, owner, stage, cursor: undefined, horizon, ...counts });
+    for (const inner of catalog.within(prefix))
+      if (isTooDeep(catalog, inner)) catalog.drop(inner.id);
+  }
+
+  /** Finds an index, and notes that it is in use. */
+  touch(scope: Scope): Head | undefined {
+    const head = this.#catalog.find(scope);
+    if (
+      head !== undefined &&
+      this.#mode === "active" &&
+      Math.abs(this.#wallMs - head.usedAtMs) > DAY_MS
+    )
+      this.#catalog.update(head.id, { usedAtMs: this.#wallMs });
+    return head;
+  }
+
+  /** Gives up an index whose rows cannot be read. */
+  drop(id: number): void {
+    this.#catalog.drop(id);
+  }
+
+  /** Adds the rows that follow from a batch's changes, and a step of upkeep. */
+  seal(batch: PendingBatch, write: Write): void {
+    const catalog = this.#catalog;
+    if (batch.skipsDeletes || batch.raw.changesContainers) {
+      catalog.dropAll();
+      this.#deletedUntil = undefined;
+    }
+    if (catalog.heads.size > 0 || this.hasWork) this.#sealRows(batch, write);
+    else this.#deletedUntil = undefined;
+    catalog.seal(write);
+    batch.cutChanged ||= batch.cut.firstIndex !== catalog.firstId;
+    batch.cut.firstIndex = catalog.firstId;
+  }
+
+  settle(): void {
+    this.#catalog.settle();
+  }
+
+  rollBack(): void {
+    this.#catalog.rollBack();
+  }
+
+  #sealRows(batch: PendingBatch, write: Write): void {
+    const deletes = batch.deletes.remembered();
+    const erased = deletes.flatMap(({ key }) => erasedNameOf(key) ?? []);
+    const versions = new VersionChanges();
+    if (erased.length > 0) this.#erasure.add(erased, batch, write);
+    else if (this.hasWork) this.#stepUpkeep(batch, versions, write);
+    for (const { key, before, after } of batch.containers.values())
+      for (const { id, stage } of this.#around(key))
+        if (stage !== "deletes") versions.replace(id, key, before, after);
+    versions.seal(this.#store, this.#catalog, rowSize(this.#tuning), write);
+    if (deletes.length > 0) this.#keep(deletes, write);
+  }
+
+  #stepUpkeep(batch: PendingBatch, versions: VersionChanges, write: Write): void {
+    this.#upkeep.collect(batch, write);
+    // Both could remove the same row.
+    if (this.#erasure.hasWork) this.#erasure.step(stepSize(this.#tuning), batch, write);
+    else this.#upkeep.trim(batch.cut.clock, this.#wallMs, write);
+    this.#upkeep.build(versions);
+  }
+
+  #keep(deletes: readonly Delete[], write: Write): void {
+    const catalog = this.#catalog;
+    this.#deletedUntil &&= covering(this.#deletedUntil, deletes);
+    const byIndex = new Map<Head, Delete[]>();
+    for (const each of deletes)
+      for (const head of this.#around(each.key)) {
+        if (!byIndex.has(head)) byIndex.set(head, []);
+        byIndex.get(head)?.push(each);
+      }
+    for (const [head, within] of byIndex) {
+      const matches = patternFilter(head.pattern);
+      const own = within.filter(({ key }) => matches(key));
+      if (own.length === 0) continue;
+      // Trimming may have fallen behind.
+      const isFull =
+        this.#mode === "frugal" || head.deletes > 2 * deletesMax(catalog, head, this.#tuning);
+      if (isFull) catalog.update(head.id, { horizon: covering(head.horizon, own) });
+      else catalog.update(head.id, addDeletes(head, own, this.#wallMs, write));
+      this.#upkeep.checkDeletes(head.id, this.#wallMs);
+    }
+  }
+
+  /** Receipts are in no index: each device reads its own directly. */
+  #around(key: string): readonly Head[] {
+    return isReceiptKey(key) ? [] : this.#catalog.around(key);
+  }
+}
