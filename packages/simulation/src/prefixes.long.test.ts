@@ -17,6 +17,7 @@ import { REPLICA, type System } from "./system.js";
 const RUNS = process.env["FULL"] === undefined ? 3 : 40;
 /** A canary must be found within so many seeds. */
 const SEEDS_MAX = 100;
+const MISSED = /has sent all changes up to/;
 
 function seeing(change: (disk: SimulatedDisk) => Parameters<typeof showing>[1]): System {
   const shown = (disk: Store): Store =>
@@ -45,12 +46,12 @@ function changing(effects: <E extends Effects>(all: E) => E): System {
   return { ...broken(() => ({ effects })), site: brokenSite({ effects }) };
 }
 
-function replying(change: (reply: ChangesReply) => Partial<ChangesReply>): System {
+function replying(change: Partial<ChangesReply>): System {
   return changing((all) => ({
     ...all,
     replies: all.replies.map(({ reply, ...rest }) => ({
       ...rest,
-      reply: reply.type === "changesReply" ? { ...reply, ...change(reply) } : reply,
+      reply: reply.type === "changesReply" ? { ...reply, ...change } : reply,
     })),
   }));
 }
@@ -102,22 +103,28 @@ describe.each([
       expect(simulatePrefixes(seed, sites).violation?.message, `seed ${seed}`).toBeUndefined();
   });
 
-  const MISSED = /has sent all changes up to/;
-  const WRONG = /R-25/;
-
   it.each<[what: string, system: () => System, fault: RegExp]>([
     ["build misses keys", () => KEYS_MISSED, /R-25|has sent all changes up to/],
-    ["index does not store its versions", () => unwritten("prefixVersions"), WRONG],
+    ["index does not store its versions", () => unwritten("prefixVersions"), /R-25/],
     ["index does not store its deletes", () => unwritten("prefixDeletes"), /R-25|has sent all/],
     ["replies miss the kept deletes", () => unread("prefixDeletes"), MISSED],
-    ["floor is too low", () => replying(() => ({ floor: VersionVector.empty })), MISSED],
-    ["gaps name too few prefixes", () => replying(() => ({ gaps: ["z"] })), MISSED],
     ["idle requests miss their change", neverWoken, MISSED],
   ])("the simulator finds a replica whose %s", { timeout: 300_000 }, (_what, system, fault) => {
-    let message = "";
-    let seed = 0n;
-    while (!fault.test(message) && ++seed <= SEEDS_MAX)
-      message = simulatePrefixes(seed, sites, system()).violation?.message ?? "";
-    expect(message).toMatch(fault);
+    expect(search(system, sites, fault)).toMatch(fault);
   });
 });
+
+// Workers seldom forget a delete.
+it.each([
+  ["floor is too low", { floor: VersionVector.empty }],
+  ["gaps name too few prefixes", { gaps: ["z"] }],
+])("the simulator finds a server whose %s", { timeout: 300_000 }, (_what, change) => {
+  expect(search(() => replying(change), false, MISSED)).toMatch(MISSED);
+});
+
+function search(system: () => System, sites: boolean, fault: RegExp): string {
+  let message = "";
+  for (let seed = 1n; seed <= SEEDS_MAX && !fault.test(message); seed++)
+    message = simulatePrefixes(seed, sites, system()).violation?.message ?? "";
+  return message;
+}

@@ -88,5 +88,5 @@ export const eraseUser: PublicRoute = publicRoute("POST /v1/erase", {
 
 /** Below the format of receipts, there are no notices, and indexes keep a name until it expires. */
 function unlessOldFormat(error: unknown): void {
-  if (!(error instanceof HttpError && error.details["detail"] === "no-receipts")) throw error;
+  if (!(error instanceof HttpError && error.reason === "bad-request")) throw error;
 }

@@ -128,7 +128,15 @@ function join(
     server,
     unmerged,
   } as const;
-  return device === undefined ? joined : { ...joined, ...forDevice(replies, changes) };
+  if (device === undefined) return joined;
+  return { ...joined, ...forDevice(replies, changes), gaps: gapsIn(replies, since) };
+}
+
+/** The prefixes with a gap, if every worker that has one names them. */
+function gapsIn(replies: readonly ChangesReply[], since: VersionVector): string[] | undefined {
+  const named = replies.filter(({ floor }) => !since.dominates(floor)).map(({ gaps }) => gaps);
+  if (named.length === 0 || !named.every((gaps) => gaps !== undefined)) return undefined;
+  return [...new Set(named.flat())];
 }
 
 function forDevice(

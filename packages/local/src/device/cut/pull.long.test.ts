@@ -73,6 +73,21 @@ describe("a comparison at a server that has moved on", () => {
   });
 });
 
+it.each([
+  [["b/"], "old", ["b/", "b/1/"]],
+  [["b/"], "new", ["a/", "b/", "b/1/"]],
+  [undefined, "old", ["a/", "b/", "b/1/"]],
+])("after a gap in %j, at the %s boot id, a pull compares %j", (gaps, run, compared) => {
+  const copied = ["a/", "b/", "b/1/"];
+  const meta = { ...firstMeta("device"), copied, clock: upTo(3), runs: ["old"] };
+  const pull = new Pull({ state: new State(meta, RULES) }, copied);
+  pull.take(replyAt(5, { floor: upTo(4), gaps }), run, 0);
+  const [prefix, ...prefixes] = compared;
+  expect(pull.page(1, false)).toMatchObject({ wantsDigest: true, prefix, device: { prefixes } });
+  pull.take(replyAt(5, { digest: NO_VERSIONS }), run, 0);
+  expect([pull.isComplete, pull.prefixes]).toEqual([true, copied]);
+});
+
 describe("a download", () => {
   const cut = { ...firstMeta("device"), copied: ["a/"], clock: upTo(3), runs: ["old"] };
 

@@ -1,39 +1,15 @@
 /** What following a prefix costs, in records that are read, and that it skips nothing. */
 import { CausalContext } from "@vclock/clock";
-import { describe, expect, it, vi } from "vitest";
+import { describe, expect, it } from "vitest";
 import { updateOf, writerOf } from "../../../test/support/changes.js";
 import { Cluster } from "../../../test/support/cluster.js";
 import { changesRequest, Follower } from "../../../test/support/follower.js";
+import { names, write } from "../../../test/support/fleet.js";
+import { recordsRead } from "../../../test/support/reads.js";
 import { isWithin } from "@vclock/protocol/internal";
 
 const PAGE = { limit: 8 };
 const WAIT = { waitMs: 5_000, timeoutMs: 9_000 };
-
-function names(prefix: string, count: number): string[] {
-  return Array.from({ length: count }, (_, i) => `${prefix}${i}`);
-}
-
-function write(cluster: Cluster, keys: readonly string[]): void {
-  for (const key of keys) cluster.askUpdate("s1", key, "v");
-  cluster.world.settle();
-}
-
-function recordsRead({ world }: Cluster, act: () => void): number {
-  const disk = world.disk("s1");
-  const range = disk.range.bind(disk);
-  let records = 0;
-  const gets = vi.spyOn(disk, "get");
-  const ranges = vi.spyOn(disk, "range").mockImplementation(function* (of) {
-    for (const pair of range(of)) {
-      records++;
-      yield pair;
-    }
-  });
-  act();
-  records += gets.mock.calls.length;
-  for (const spy of [gets, ranges]) spy.mockRestore();
-  return records;
-}
 
 describe("beside 2,000 other keys", () => {
   it("a first sync of 40 keys, and a reconnect, read a few records for each", () => {
