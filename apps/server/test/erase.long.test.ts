@@ -138,6 +138,15 @@ it("at an older format, it deletes nothing unless it may delete shared spaces", 
   expect((await root.keys()).keys).toEqual([]);
 });
 
+it("below the format of receipts, it erases without notices", async () => {
+  const issuer = await TestIssuer.start();
+  const issuers = { app: issuer.entry(RULES) };
+  const { server, root } = await Host.start("server", ADMINISTRATOR, { holdFormat: 4 }, issuers);
+  await root.update("users/ann/a", "v");
+  expect(await erase(server, "app:ann")).toMatchObject({ isComplete: true });
+  expect(server.status().clock.get(server.node)).toBe(2);
+});
+
 it("takes only the name of an end user, and clients cannot list receipts", async () => {
   const issuer = await TestIssuer.start();
   const host = await Host.start("server", ADMINISTRATOR, {}, { app: issuer.entry(RULES) });
