@@ -2,7 +2,9 @@
 import { describe, expect, it } from "vitest";
 import type { RunningServer } from "../src/start-server.js";
 import { TestAccess } from "./support/access.js";
+import { numbered } from "./support/fake-keys.js";
 import { alone, ask, three } from "./support/http.js";
+import { metric } from "./support/metrics.js";
 
 type Headers = Readonly<Record<string, string>>;
 
@@ -110,9 +112,57 @@ describe("a level", () => {
     );
   });
 
+  it("has the same keys as the level above it counts, even among the members of a space", async () => {
+    const server = await alone();
+    const members = "spaces/{app:ann/1}/members/";
+    await write(server, [`${members}app:bob`, `${members}app:bob/ceiling`]);
+    const { total } = await level(server, `delimiters=/&prefix=${encodeURIComponent(members)}`);
+    expect(total.keys).toBe(2);
+  });
+
   it.each(["é", "/".repeat(17)])("has no delimiters %j", async (delimiters) => {
     const path = `/v1/keys?delimiters=${encodeURIComponent(delimiters)}`;
     const { status, body } = await ask(await alone(), path);
     expect([status, body.detail]).toEqual([400, expect.stringContaining("delimiters")]);
+  });
+});
+
+/** Ten keys are a page here, so a hundred are many. */
+const SHORT_PAGES = { tuning: { keysPageMax: 10 } };
+
+/** A level, and how many pages of keys the server has read for it. */
+async function counted(server: RunningServer, query: string, headers: Headers = {}) {
+  const labels = { type: "keys", outcome: "ok" };
+  const pages = async () => (await metric(server, "vclock_requests_total", labels)) ?? 0;
+  const before = await pages();
+  const found = await level(server, `delimiters=/&${query}`, headers);
+  return { ...found, pages: (await pages()) - before };
+}
+
+describe("the cost of a level", () => {
+  it("does not grow with the keys of other users, or of other prefixes", async () => {
+    const access = await TestAccess.of({
+      anonymous: { write: [""], monitor: true },
+      all: { list: [""] },
+      ann: { list: ["ann/"] },
+    });
+    const server = await alone({ ...SHORT_PAGES, accessFile: access.path });
+    const as = (user: string) => ({ authorization: `Bearer ${access.token(user)}` });
+    await write(server, ["ann/1", ...numbered("bob/", 100)]);
+    const one = { total: { keys: 1 }, pages: 1 };
+    expect(await counted(server, "prefix=", as("ann"))).toMatchObject(one);
+    expect(await counted(server, "prefix=ann/", as("all"))).toMatchObject(one);
+  });
+
+  it("is only that of the changes, once its keys were listed", async () => {
+    const server = await alone(SHORT_PAGES);
+    await write(server, numbered("a/", 30));
+    await level(server, "delimiters=/");
+    await write(server, ["a/005", "a/0055", "a/1"]);
+    await ask(server, "/v1/keys/a%2F000", {}, "DELETE");
+    expect(await counted(server, "prefix=")).toMatchObject({
+      branches: [branch("a/", 31, 1, "a/001", "a/1")],
+      pages: 0,
+    });
   });
 });

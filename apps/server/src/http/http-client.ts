@@ -215,11 +215,12 @@ export class HttpClient extends LocalClient implements Holder {
 }
 
 /**
- * Sends requests as the server itself. Each reply leaves the memory budget as soon as it arrives.
+ * Sends requests as the server itself, from which no key is hidden. Each reply leaves the memory
+ * budget as soon as it arrives.
  */
 export function askAsServer(admission: Admission): Ask {
   return (request) => {
-    const client = new HttpClient(admission, SERVER_ITSELF);
+    const client = new HttpClient(admission, { ...SERVER_ITSELF, isUnfiltered: true });
     return client.ask(request).finally(() => client.close());
   };
 }

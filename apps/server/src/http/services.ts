@@ -26,7 +26,7 @@ import { askAsServer } from "./http-client.js";
 import { Neighbours } from "./page/neighbours.js";
 import { parentPlayground, type Playground } from "./page/playground.js";
 import { Streams } from "./stream.js";
-import { KnownKeys } from "./v1/known-keys.js";
+import { KnownKeys } from "./v1/tree/known-keys.js";
 
 /** What the HTTP port gets from its server. */
 export interface HttpParts extends Pick<BackupParts, "store" | "lastBackup" | "log"> {
@@ -63,7 +63,8 @@ export interface HttpParts extends Pick<BackupParts, "store" | "lastBackup" | "l
 export interface Services extends HttpParts {
   readonly guard: Guard;
   readonly gate: Gate;
-  readonly known: KnownKeys;
+  readonly knownKeys: KnownKeys;
+  readonly knownConflicts: KnownKeys;
   /** The open streams of `/v1/changes` and of `/api/events`. */
   readonly changes: Streams;
   readonly events: Streams;
@@ -97,7 +98,8 @@ export function createServices(parts: HttpParts): Services {
     changes: new Streams(access, settings.limits.clientsMax, "streams of changes are open"),
     events: new Streams(access, PAGES_MAX, "pages are open. Close one first"),
     describe,
-    known: new KnownKeys(askAsServer(admission)),
+    knownKeys: new KnownKeys(askAsServer(admission)),
+    knownConflicts: new KnownKeys(askAsServer(admission), { conflictsOnly: true }),
     backup: new Backup({ ...parts, name, isProtected, status: describe }),
     neighbours: new Neighbours(members, name, trust),
     playground: settings.playground ? parentPlayground() : undefined,

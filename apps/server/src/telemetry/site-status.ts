@@ -77,11 +77,6 @@ export function siteDocument(
   return { name, id, parts, first, last, ...(patterns && { patterns }), logs: described };
 }
 
-/** About how many keys all workers of a site have together. Keys are spread evenly. */
-export function keysOfAll({ keys, site }: Pick<WorkerStatus, "keys" | "site">): number {
-  return site === undefined ? keys : (keys * site.parts) / (site.last - site.first + 1);
-}
-
 /** The status that a worker reports to other workers. */
 export interface WorkerDocument {
   readonly name: string;

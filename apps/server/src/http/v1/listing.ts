@@ -2,14 +2,11 @@
 import { isUnlisted, pastPrefix } from "@vclock/protocol/internal";
 import { may, type User, visibleParts } from "../../access/user.js";
 import { denial } from "../../access/visible.js";
-import { keysOfAll } from "../../telemetry/site-status.js";
 import { AFTER, described, type Input, OPTIONAL_STRING } from "../fields.js";
 import type { Unfiltered } from "../http-client.js";
 import { HttpError } from "../http-error.js";
 import type { Call, Reply } from "../router.js";
-import type { Services } from "../services.js";
 import { versionDocument } from "./documents.js";
-import { checkDelimiters, type Level, levelOf, type LevelRequest, within } from "./key-tree.js";
 import {
   changesOf,
   type KeyValues,
@@ -21,6 +18,8 @@ import {
 import { flag, integer, PREFIX, TERMS, TIMEOUT_MS } from "./parameters.js";
 import { jsonReply, type PublicRoute, publicRoute } from "./route.js";
 import * as is from "./schemas.js";
+import { checkDelimiters, type Level, levelOf, type LevelRequest } from "./tree/key-tree.js";
+import type { KnownKeys } from "./tree/known-keys.js";
 
 const INPUT = {
   prefix: PREFIX,
@@ -85,6 +84,7 @@ async function list(
     conflictsOnly: conflicts,
     timeoutMs: TIMEOUT_MS,
   } as const;
+  const known = conflicts ? services.knownConflicts : services.knownKeys;
   let level: Level | undefined;
   const page = await client.readUnfiltered<Page<object>>(
     range.prefix,
@@ -95,7 +95,7 @@ async function list(
         delimiters === undefined
           ? undefined
           : async (): Promise<Level> =>
-              (level = await readLevel(services, unfiltered, {
+              (level = await readLevel(known, unfiltered, {
                 ...asked,
                 braces,
                 delimiters: checkDelimiters(delimiters),
@@ -136,14 +136,14 @@ function entryDocument(user: User, { key, versions, context }: KeyValues): objec
 
 /** @throws HttpError */
 async function readLevel(
-  { known, describe }: Services,
+  known: KnownKeys,
   { user, findLeft }: Unfiltered,
   request: LevelRequest,
 ): Promise<Level> {
   const { prefix } = request;
   const parts = visibleParts(user, "list", prefix);
   if (parts.length === 0) throw HttpError.notAllowed(user, denial(user, "list", prefix));
-  const all = within(await known.read(prefix, keysOfAll(describe())), parts);
+  const all = await known.read(parts);
   if (user.spaces === undefined) return levelOf(all, request);
   const leftSpaceOf = await findLeft(all.keys, []);
   const shown = (keys: readonly string[]) => keys.filter((key) => leftSpaceOf(key) === undefined);

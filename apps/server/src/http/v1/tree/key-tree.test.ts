@@ -1,6 +1,7 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
-import { type Branch, levelOf, type SortedKeys, within } from "./key-tree.js";
+import { type Branch, levelOf } from "./key-tree.js";
+import { type SortedKeys, within } from "./sorted-keys.js";
 
 const key = fc.string({ unit: fc.constantFrom("a", "b", "/", ":"), minLength: 1, maxLength: 5 });
 const keysWithSiblings = fc.dictionary(key, fc.integer({ min: 1, max: 3 }));
@@ -45,9 +46,8 @@ it("a level has each branch and each key once, whatever the pages", () => {
             limit,
             delimiters: "/:",
             braces: false,
-            conflictsOnly: false,
           };
-          const page = levelOf(within(all, [prefix]), request);
+          const page = levelOf(within(all, prefix), request);
           expect(page.branches.length + page.keys.length).toBeLessThanOrEqual(limit);
           branches.push(...page.branches);
           keys.push(...page.keys);
@@ -70,11 +70,11 @@ it.each([
   [CARD, [CARD, `${CARD}/done`, `${CARD}/title`]],
 ])("with braces, the level %s has a space or a record once", (prefix, expected) => {
   const inSpace = [`${SPACE}+files/1`, `${SPACE}/cards/{8}`, CARD, `${CARD}/done`, `${CARD}/title`];
-  const all = within(sorted(new Map([...inSpace, "s/{open/x"].map((key) => [key, 1]))), [prefix]);
+  const all = within(sorted(new Map([...inSpace, "s/{open/x"].map((key) => [key, 1]))), prefix);
   const names: string[] = [];
   let after: string | undefined;
   do {
-    const request = { prefix, after, limit: 1, delimiters: "/:", conflictsOnly: false };
+    const request = { prefix, after, limit: 1, delimiters: "/:" };
     const page = levelOf(all, { ...request, braces: true });
     names.push(...page.branches.map((each) => each.prefix), ...page.keys.map((each) => each.key));
     after = page.after;

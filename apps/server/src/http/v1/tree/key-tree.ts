@@ -1,15 +1,7 @@
 /** Keys as a tree: keys with the same prefix up to a delimiter form a branch. */
 import type { KeyEntry } from "@vclock/protocol";
-import { HttpError } from "../http-error.js";
-
-export interface SortedKeys {
-  /** Sorted as JavaScript sorts strings. */
-  readonly keys: readonly string[];
-  /** Those of them that have several values. */
-  readonly conflicts: readonly string[];
-  /** How many values each of those has. */
-  readonly siblings: ReadonlyMap<string, number>;
-}
+import { HttpError } from "../../http-error.js";
+import { endOf, firstAt, rangeOf, type SortedKeys } from "./sorted-keys.js";
 
 export interface Branch {
   /** What all its keys start with. */
@@ -38,7 +30,6 @@ export interface LevelRequest {
   readonly delimiters: string;
   /** Whether a part in braces is never split, and ends a branch. */
   readonly braces: boolean;
-  readonly conflictsOnly: boolean;
 }
 
 /** @throws HttpError */
@@ -47,21 +38,10 @@ export function checkDelimiters(delimiters: string): string {
   throw HttpError.badRequest("delimiters is not 1 to 16 ASCII characters");
 }
 
-/** The keys that start with one of some prefixes. @param prefixes none within another */
-export function within(all: SortedKeys, prefixes: readonly string[]): SortedKeys {
-  const cut = (keys: readonly string[]) => {
-    const [first = [], ...others] = prefixes
-      .toSorted()
-      .map((prefix) => keys.slice(...rangeOf(keys, prefix)));
-    return first.concat(...others);
-  };
-  return { ...all, keys: cut(all.keys), conflicts: cut(all.conflicts) };
-}
-
 /** @param all the keys with the prefix of the request */
 export function levelOf(all: SortedKeys, request: LevelRequest): Level {
   const { limit } = request;
-  const names = request.conflictsOnly ? all.conflicts : all.keys;
+  const names = all.keys;
   const total = { keys: names.length, conflicts: all.conflicts.length };
   const branchOf = branchFinder(request);
   const branches: Branch[] = [];
@@ -115,34 +95,4 @@ function branchFinder({ prefix, delimiters, braces }: LevelRequest) {
     }
     return undefined;
   };
-}
-
-function rangeOf(keys: readonly string[], prefix: string): [from: number, to: number] {
-  const from = firstAt(keys, 0, (key) => key >= prefix);
-  return [from, endOf(keys, from, prefix)];
-}
-
-/** The index after the keys of `branch`, searching from `from`. Without a branch, `from` itself. */
-function endOf(keys: readonly string[], from: number, branch: string | undefined): number {
-  if (branch === undefined) return from;
-  return firstAt(keys, from, (key) => !key.startsWith(branch));
-}
-
-/**
- * Binary search: the index of the first key, at or after `from`, for which `is` is true. It must be
- * true for all later keys, too.
- */
-export function firstAt(
-  keys: readonly string[],
-  from: number,
-  is: (key: string) => boolean,
-): number {
-  let low = from;
-  let high = keys.length;
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if (is(keys[middle] ?? "")) high = middle;
-    else low = middle + 1;
-  }
-  return low;
 }
