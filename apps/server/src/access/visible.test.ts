@@ -167,3 +167,21 @@ describe("a trace", () => {
     expect(shown.events).toEqual([open, own, hidden]);
   });
 });
+
+it("the checks of a device do not go through all its prefixes for each key", () => {
+  const prefixes = Array.from({ length: 100 }, (_, at) => `teams/${at}/`);
+  let reads = 0;
+  const watch = new Proxy(prefixes, {
+    get(target, name) {
+      reads += 1;
+      return Reflect.get(target, name);
+    },
+  });
+  const user = { ...NOBODY, watch };
+  const request = { type: "changes", prefix: "teams/0/", device: { prefixes } } as never;
+  const changes = prefixes.map((prefix) => ({ key: `${prefix}k` }));
+  const reply = { type: "changesReply", changes: [...changes, { key: "teams/100/k" }] } as never;
+  expect(whyDenied(user, request)).toBeUndefined();
+  expect(visible(user, request, reply)).toMatchObject({ changes });
+  expect(reads).toBeLessThan(10 * prefixes.length);
+});

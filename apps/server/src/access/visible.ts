@@ -26,7 +26,7 @@ import {
   sharedLength,
 } from "@vclock/protocol/internal";
 import { isAllowed, type Need, REQUEST_NEEDS } from "./rules.js";
-import { compareKeys, may, type User, visibleParts } from "./user.js";
+import { compareKeys, may, type User, visibleParts, watchableBy } from "./user.js";
 
 const ACTIONS: Readonly<Record<Need, string>> = {
   nothing: "connect",
@@ -65,7 +65,8 @@ export function whyDenied(user: User, request: ClientRequest): string | undefine
   if (!("prefix" in request)) return isAllowed(user, need) ? undefined : denial(user, need);
   if (request.type === "changes" && request.device !== undefined) {
     // A device uses the reply's clock as its context, so it must see every key that it follows.
-    const partial = prefixesOf(request).find((each) => !may(user, "watch", each));
+    const mayWatch = watchableBy(user);
+    const partial = prefixesOf(request).find((each) => !mayWatch(each));
     return partial === undefined ? undefined : denial(user, need, partial);
   }
   const { type, prefix } = request;
@@ -126,8 +127,9 @@ export function visible(
   if (reply.type === "changesReply") {
     // A device compares digests with the server, so it needs every key.
     const { prefix, device } = request as ChangesRequest;
+    const mayWatch = watchableBy(user);
     const changes = reply.changes.filter(
-      ({ key }) => may(user, "watch", key) && (device !== undefined || !isUnlisted(key, prefix)),
+      ({ key }) => mayWatch(key) && (device !== undefined || !isUnlisted(key, prefix)),
     );
     return changes.length === reply.changes.length ? reply : { ...reply, changes };
   }
