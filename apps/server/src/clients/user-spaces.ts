@@ -20,6 +20,10 @@ import type { AccessList } from "../access/access-list.js";
 import type { Ask } from "./operations.js";
 
 export const PAGE_KEYS = 200;
+/** A read at `quorum` waits for other servers, so one read looks at this many spaces. */
+const SPACES_PER_READ = 200;
+/** The page after a space that has filled one. The next space is probably large too. */
+const SHORT_PAGE_KEYS = 20;
 export const TERMS = { consistency: "quorum", timeoutMs: 30_000, session: undefined } as const;
 
 /** A space that a user has created, or that has a key for them among its members. */
@@ -96,16 +100,22 @@ async function* allSpaces(ask: Ask, stem: string): AsyncGenerator<SpaceKey[]> {
   // A listing has no consistency level, so this read makes the server catch up first.
   const page = { after: undefined, limit: 1 };
   await ask({ type: "read", key: prefix, others: [], page, ...TERMS });
-  const listing = { prefix, limit: PAGE_KEYS, conflictsOnly: false, timeoutMs: TERMS.timeoutMs };
+  const listing = { prefix, conflictsOnly: false, timeoutMs: TERMS.timeoutMs };
+  const spaces: SpaceKey[] = [];
+  let limit = PAGE_KEYS;
   let after: string | undefined;
   do {
-    const reply = await ask({ type: "keys", ...listing, after });
+    const reply = await ask({ type: "keys", ...listing, limit, after });
     const keys = reply.keys.flatMap(({ key }) => spaceKeyOf(key) ?? []);
-    if (keys.length > 0) yield [...new Map(keys.map((key) => [key.space, key])).values()];
+    const inPage = new Map(keys.map((key) => [key.space, key]));
+    limit = inPage.size === 1 ? SHORT_PAGE_KEYS : PAGE_KEYS;
+    spaces.push(...inPage.values());
+    if (spaces.length >= SPACES_PER_READ) yield spaces.splice(0, SPACES_PER_READ);
     const last = spaceKeyOf(reply.after ?? "");
-    const isYielded = last !== undefined && last.space === keys.at(-1)?.space;
-    after = isYielded ? pastPrefix(last.space) : reply.after;
+    const isFound = last !== undefined && last.space === keys.at(-1)?.space;
+    after = isFound ? pastPrefix(last.space) : reply.after;
   } while (after !== undefined);
+  if (spaces.length > 0) yield spaces;
 }
 
 async function readSpace(ask: Ask, key: SpaceKey, user: string): Promise<UserSpace> {

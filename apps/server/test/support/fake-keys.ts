@@ -39,7 +39,7 @@ export class FakeKeys {
 
   #list({ prefix, after = "", limit, conflictsOnly }: KeysRequest): object {
     this.#sorted ??= [...this.siblings.keys()].sort();
-    const left = this.#sorted.filter((key) => key.startsWith(prefix) && key > after);
+    const left = this.#sorted.filter((key) => key > after && key.startsWith(prefix));
     const page = left.slice(0, Math.min(limit, this.#pageKeys));
     this.reads += page.length;
     const keys = page
