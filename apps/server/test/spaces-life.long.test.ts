@@ -138,6 +138,7 @@ describe.each(STAMPING_HOSTS)("at a %s", (kind) => {
       "/v1/keys?prefix=spaces/",
       "/v1/keys?prefix=spaces/&values=true",
       "/v1/keys?prefix=spaces/&delimiters=/",
+      "/v1/keys?prefix=spaces/&delimiters=/&skim=true",
       `/v1/keys?prefix=${query(mine)}&delimiters=/k&values=true`,
       "/v1/changes?prefix=spaces/&since=beginning&once=true",
       "/api/keys?prefix=spaces/",

@@ -162,6 +162,7 @@ const TABLE: readonly Row[] = [
   ["list", "reader", v1(LIST)],
   ["list values", "reader", v1(`${LIST}&values=true`)],
   ["list a level", "reader", v1(`${LIST}&delimiters=/`)],
+  ["skim a level", "reader", v1(`${LIST}&delimiters=/&skim=true`)],
   ["list the values of a level", "reader", v1(`${LIST}&delimiters=/&values=true`)],
   ["watch", "reader", framed({ ...WATCH, prefix: `${SPACE}todos/` })],
   ["watch", "reader", v1(`/v1/changes?prefix=${query(SPACE)}&since=beginning&once=true`)],

@@ -105,6 +105,10 @@ describe("a level", () => {
       branches: [branch("a/", 2, 0, "a/x/1", "a/x/2"), branch("b/", 1, 0, "b/1", "b/1")],
       total: { keys: 3 },
     });
+    expect((await level(server, "delimiters=/&skim=true", as("some"))).branches).toEqual([
+      branch("a/", 2, 0, "a/x/1", "a/x/2"),
+      branch("b/", 1, 0, "b/1", "b/1"),
+    ]);
     const denied = await ask(server, "/v1/keys?delimiters=/&prefix=c/", as("some"));
     expect(denied).toMatchObject({ status: 403, body: { code: "not-allowed" } });
     expect(denied.body.detail).toMatchInlineSnapshot(
@@ -119,6 +123,14 @@ describe("a level", () => {
     const { total } = await level(server, `delimiters=/&prefix=${encodeURIComponent(members)}`);
     expect(total.keys).toBe(2);
   });
+
+  it.each(["", "&delimiters=/&values=true", "&delimiters=/&conflicts=true"])(
+    "rejects skim=true%s",
+    async (more) => {
+      const { status, body } = await ask(await alone(), `/v1/keys?skim=true${more}`);
+      expect([status, body.detail]).toEqual([400, expect.stringMatching(/^skim /)]);
+    },
+  );
 
   it.each(["é", "/".repeat(17)])("has no delimiters %j", async (delimiters) => {
     const path = `/v1/keys?delimiters=${encodeURIComponent(delimiters)}`;
@@ -152,6 +164,22 @@ describe("the cost of a level", () => {
     const one = { total: { keys: 1 }, pages: 1 };
     expect(await counted(server, "prefix=", as("ann"))).toMatchObject(one);
     expect(await counted(server, "prefix=ann/", as("all"))).toMatchObject(one);
+  });
+
+  it("does not grow with the keys of its branches, if it is skimmed", async () => {
+    const server = await alone(SHORT_PAGES);
+    await write(server, [...numbered("a/", 50), "a0", "b/1", "b/1"]);
+    const first = await counted(server, "skim=true&limit=1");
+    expect(first).toMatchObject({
+      branches: [{ ...branch("a/", 10, 0, "a/000", "a/009"), isPartial: true }],
+      pages: 2,
+    });
+    expect(await counted(server, `skim=true&after=${encodeURIComponent(first.after)}`)).toEqual({
+      keys: [{ key: "a0", siblings: 1 }],
+      branches: [branch("b/", 1, 1, "b/1", "b/1")],
+      after: null,
+      pages: 1,
+    });
   });
 
   it("is only that of the changes, once its keys were listed", async () => {

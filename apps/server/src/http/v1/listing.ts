@@ -2,6 +2,7 @@
 import { isUnlisted, pastPrefix } from "@vclock/protocol/internal";
 import { may, type User, visibleParts } from "../../access/user.js";
 import { denial } from "../../access/visible.js";
+import type { Ask } from "../../clients/operations.js";
 import { AFTER, described, type Input, OPTIONAL_STRING } from "../fields.js";
 import type { Unfiltered } from "../http-client.js";
 import { HttpError } from "../http-error.js";
@@ -20,6 +21,7 @@ import { jsonReply, type PublicRoute, publicRoute } from "./route.js";
 import * as is from "./schemas.js";
 import { checkDelimiters, type Level, levelOf, type LevelRequest } from "./tree/key-tree.js";
 import type { KnownKeys } from "./tree/known-keys.js";
+import { skimLevel } from "./tree/skim.js";
 
 const INPUT = {
   prefix: PREFIX,
@@ -32,6 +34,7 @@ const INPUT = {
     "Count all keys that have one of these characters after the prefix in branches.",
   ),
   braces: flag("With delimiters: a part in braces, such as a record's id, is one branch."),
+  skim: flag("With delimiters: count only the first keys of a large branch, and give no total."),
   session: TERMS.session,
 };
 
@@ -40,13 +43,21 @@ const KEY = is.object(
   { versions: is.versions, context: is.context },
 );
 
-const BRANCH = is.object({
-  prefix: is.string,
-  keys: is.count,
-  conflicts: is.about(is.count, "How many of the keys have several values."),
-  first: is.string,
-  last: is.string,
-});
+const BRANCH = is.object(
+  {
+    prefix: is.string,
+    keys: is.count,
+    conflicts: is.about(is.count, "How many of the keys have several values."),
+    first: is.string,
+    last: is.string,
+  },
+  {
+    isPartial: is.about(
+      { type: "boolean" },
+      "With skim: it may have keys after last, which are not counted.",
+    ),
+  },
+);
 
 const PAGE = is.object(
   {
@@ -70,12 +81,14 @@ export const listKeys: PublicRoute = publicRoute("GET /v1/keys", {
   need: "list",
   input: INPUT,
   reply: is.asJson(is.component("KeyPage", PAGE)),
-  run: list,
+  run: (call, { skim, ...input }) => (skim ? listSkimmed(call, input) : list(call, input)),
 });
+
+type Query = Omit<Input<typeof INPUT>, "skim">;
 
 async function list(
   { services, client }: Call,
-  { conflicts, values, delimiters, braces, session, ...range }: Input<typeof INPUT>,
+  { conflicts, values, delimiters, braces, session, ...range }: Query,
 ): Promise<Reply> {
   if (braces && delimiters === undefined) throw HttpError.badRequest("braces needs delimiters");
   const asked = {
@@ -125,6 +138,30 @@ async function list(
   const { branches, total } = level ?? {};
   const reply = jsonReply({ keys: page.keys, branches, total, after: page.after ?? null });
   if (level !== undefined) client.hold(reply.body.length);
+  return reply;
+}
+
+async function listSkimmed(
+  { client }: Call,
+  { conflicts, values, delimiters, braces, session, ...range }: Query,
+): Promise<Reply> {
+  if (delimiters === undefined) throw HttpError.badRequest("skim needs delimiters");
+  if (conflicts || values)
+    throw HttpError.badRequest("skim cannot be combined with conflicts or values");
+  const request = { ...range, braces, delimiters: checkDelimiters(delimiters) };
+  const asked = { type: "keys", ...range, conflictsOnly: false, timeoutMs: TIMEOUT_MS } as const;
+  const ask: Ask = async (listing) => {
+    const page = await client.ask(listing);
+    client.release(page);
+    return page;
+  };
+  const level = await client.readUnfiltered(range.prefix, session, async (unfiltered) => {
+    if (session !== undefined)
+      await changesOf({ client, unfiltered, asked, session }, undefined, session);
+    return { result: await skimLevel(ask, request), contexts: [] };
+  });
+  const reply = jsonReply({ ...level, after: level.after ?? null });
+  client.hold(reply.body.length);
   return reply;
 }
 

@@ -81,12 +81,13 @@ export function levelOf(all: SortedKeys, request: LevelRequest): Level {
 }
 
 /** @returns a function that gives the branch of a key, or `undefined` if it is in none */
-function branchFinder({ prefix, delimiters, braces }: LevelRequest) {
+export function branchFinder(request: LevelRequest): (key: string) => string | undefined {
+  const { prefix, delimiters, braces } = request;
   const codes = new Set(Buffer.from(delimiters));
   const startsInBraces = braces && prefix.lastIndexOf("{") > prefix.lastIndexOf("}");
   // The slash after a record's braces would make one branch of all its fields.
   const startsAfterBraces = braces && prefix.endsWith("}");
-  return (key: string): string | undefined => {
+  return (key) => {
     const start = prefix.length + Number(startsAfterBraces && key[prefix.length] === "/");
     for (let at = start; at < key.length; at++) {
       if (startsInBraces || (braces && key[at] === "{"))

@@ -92,17 +92,21 @@ export class KnownKeys {
 
   async #list(prefix: string): Promise<SortedKeys> {
     const { next: seen, server } = await this.#changes(prefix, undefined);
-    const entries: KeyEntry[] = [];
+    const keys: string[] = [];
+    const conflicts: KeyEntry[] = [];
     let isOwn = true;
     let after: string | undefined;
     do {
       const page = await this.#page(prefix, after);
-      entries.push(...page.keys);
-      this.#checkCount(entries.length);
+      for (const entry of page.keys) {
+        keys.push(entry.key);
+        if (entry.siblings > 1) conflicts.push(entry);
+      }
+      this.#checkCount(keys.length);
       isOwn &&= page.server === server;
       after = page.after;
     } while (after !== undefined);
-    const names = sortKeys(entries);
+    const names = { ...sortKeys(conflicts), keys: keys.sort() };
     // While this server joins, other servers answer for it, each from its own state. Such a listing
     // cannot be updated from changes.
     if (isOwn) this.#keep({ prefix, names, seen });
@@ -144,7 +148,7 @@ export class KnownKeys {
 
   #checkCount(count: number): void {
     if (count <= this.#keysMax) return;
-    const message = `More than ${this.#keysMax} keys start with this prefix. Use a longer prefix, or list them without delimiters`;
+    const message = `More than ${this.#keysMax} keys start with this prefix. Use a longer prefix, or list them with skim=true or without delimiters`;
     throw new HttpError(400, "too-large", message);
   }
 
