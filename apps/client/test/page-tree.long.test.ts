@@ -211,4 +211,14 @@ describe.skipIf(chromiumPath === undefined)(`the tree of keys${skipped}`, () => 
     await item(page, "flags/dark").waitFor();
     expect(await axe(page)).toEqual([]);
   });
+
+  it("counts only the first keys of a branch in a large store", async () => {
+    for (let user = 0; user < 50; user++) {
+      const keys = Array.from({ length: 1_000 }, (_, at) => `crowd/${user}/${at}`);
+      await client.updateMany(keys.map((key) => [key, 1] as const));
+    }
+    const page = await shared.look("keys");
+    await item(page, "crowd/").getByText(/\d\+/).click();
+    await says(item(page, "crowd/9/"), "9/100+ keys");
+  }, 120_000);
 });

@@ -146,7 +146,7 @@ export function readKeys(
  * Lists the keys with a prefix. Keys that are equal up to a delimiter are counted as one branch.
  */
 export function readLevel(
-  query: Listing & { readonly prefix: string; readonly delimiters: string },
+  query: Listing & { readonly prefix: string; readonly delimiters: string; readonly skim: boolean },
 ): Promise<LevelPage> {
   return get("/v1/keys", { ...query, braces: true });
 }

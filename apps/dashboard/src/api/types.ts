@@ -103,13 +103,15 @@ export interface Branch {
   readonly conflicts: number;
   readonly first: string;
   readonly last: string;
+  /** Whether it may have keys after `last`, which are not counted. */
+  readonly isPartial?: boolean;
 }
 
-/** One level of the tree of keys: its branches come before its keys. */
+/** One level of the tree of keys. */
 export interface LevelPage extends KeyPage {
   readonly branches: readonly Branch[];
-  /** Of all keys with the prefix, in all levels. */
-  readonly total: { readonly keys: number; readonly conflicts: number };
+  /** Of all keys with the prefix, in all levels. A skimmed level has none. */
+  readonly total?: { readonly keys: number; readonly conflicts: number };
 }
 
 /** A value's bytes, and how to read them. */

@@ -36,8 +36,8 @@ export function KeyList({ chosen, prefix, place }: KeyListProps) {
   const link = chosen === undefined ? branchLink(prefix) : keyLink(chosen);
   const { found } = level;
   const typed = useTypedPlaces();
-  const total = found?.total ?? 0;
-  const isSmall = total <= SMALL;
+  const total = found?.total;
+  const isSmall = total !== undefined && total <= SMALL;
   const parts = { conflicts, chosen: link, opened, toggle, typed, isSmall };
   return (
     <section class="card stack" aria-label="All keys">
@@ -69,7 +69,7 @@ export function KeyList({ chosen, prefix, place }: KeyListProps) {
         <a class="button" href="#/keys">
           New key
         </a>
-        {total === 0 ? null : <span class="small faint">{count(total, "key")}</span>}
+        {total ? <span class="small faint">{count(total, "key")}</span> : null}
       </div>
     </section>
   );

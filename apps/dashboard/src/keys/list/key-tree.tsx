@@ -182,6 +182,7 @@ function Entry({ row, level, parts, around, depth }: EntryProps) {
       </li>
     );
   }
+  const format = (count: number) => count.toLocaleString("en") + (row.isPartial ? "+" : "");
   const isExpanded = isOpen(parts.opened, name);
   return (
     <li role="none">
@@ -192,10 +193,10 @@ function Entry({ row, level, parts, around, depth }: EntryProps) {
       >
         {text}
         {row.conflicts === 0 ? null : (
-          <span class="count">{row.conflicts.toLocaleString("en")} in conflict</span>
+          <span class="count">{format(row.conflicts)} in conflict</span>
         )}
         <span class="faint small">
-          {row.keys.toLocaleString("en")}
+          {format(row.keys)}
           <span class="hidden"> keys</span>
         </span>
         {row.isRecord ? <KeyPreview name={name} listing={level.found} isRecord /> : null}

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import type { Branch } from "../../api/types.js";
-import { close, isOpen, open, type Row, rowsOf } from "./tree.js";
+import { close, countKeys, isOpen, open, type Row, rowsOf } from "./tree.js";
 
 function branch(prefix: string, ...keys: readonly [string, ...string[]]): Branch {
   const [first] = keys;
@@ -32,6 +32,16 @@ describe("a level of the tree", () => {
   ])("has no branch with one entry only: %#", (branch, row) => {
     expect(names(rowsOf({ keys: [], branches: [branch] }))).toEqual([row]);
   });
+});
+
+it("a partial branch keeps its prefix, because its other keys may share no longer one", () => {
+  const branches = [branch("a/", "a/x/1"), branch("b/", "b/x/1", "b/x/2")];
+  expect(countKeys(rowsOf({ keys: [], branches }))).toBe(3);
+  for (const each of branches) {
+    const rows = rowsOf({ keys: [], branches: [{ ...each, isPartial: true }] });
+    expect(names(rows)).toEqual([`branch ${each.prefix}`]);
+    expect(countKeys(rows)).toBeUndefined();
+  }
 });
 
 it("a branch opens those around it, and closes those within it", () => {

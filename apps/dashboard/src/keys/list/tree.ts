@@ -4,9 +4,11 @@
  * branch: so a space or a record is one entry.
  */
 import { collectionOfHead } from "@vclock/protocol/internal";
-import type { LevelPage } from "../../api/types.js";
+import type { Cluster, LevelPage } from "../../api/types.js";
 
 export const SEPARATORS = "/:.";
+/** For exact counts, a server reads the names of all keys. */
+const COUNTED_KEYS_MAX = 50_000;
 
 export type Row =
   | { readonly type: "key"; readonly name: string; readonly isConflict: boolean }
@@ -16,17 +18,34 @@ export type Row =
       readonly name: string;
       readonly keys: number;
       readonly conflicts: number;
+      /** Whether only its first keys are counted. */
+      readonly isPartial: boolean;
       /** Whether its name is the head of a record. */
       readonly isRecord: boolean;
     };
 
+/** Whether the store is known to be small enough for exact counts. */
+export function isCountable({ members }: Cluster): boolean {
+  const status = members.find(({ isSelf }) => isSelf)?.status;
+  if (status === undefined) return false;
+  const { keys, site } = status;
+  const share = site === undefined ? 1 : (site.last - site.first + 1) / site.parts;
+  return keys / share <= COUNTED_KEYS_MAX;
+}
+
+/** How many keys are in some rows; `undefined` if a branch is partial. */
+export function countKeys(rows: readonly Row[]): number | undefined {
+  if (rows.some((row) => row.type === "branch" && row.isPartial)) return undefined;
+  return rows.reduce((sum, row) => sum + (row.type === "key" ? 1 : row.keys), 0);
+}
+
 /** The rows of a level: branches first. */
 export function rowsOf({ keys, branches }: Pick<LevelPage, "keys" | "branches">): Row[] {
-  const rows = branches.map(({ keys, conflicts, first, last }): Row => {
-    if (keys === 1) return { type: "key", name: first, isConflict: conflicts > 0 };
-    const name = sharedBranch(first, last);
+  const rows = branches.map(({ prefix, keys, conflicts, first, last, isPartial = false }): Row => {
+    if (keys === 1 && !isPartial) return { type: "key", name: first, isConflict: conflicts > 0 };
+    const name = isPartial ? prefix : sharedBranch(first, last);
     const isRecord = name === first && collectionOfHead(name) !== undefined;
-    return { type: "branch", name, keys, conflicts, isRecord };
+    return { type: "branch", name, keys, conflicts, isPartial, isRecord };
   });
   const others = keys.map(({ key, siblings }): Row => ({
     type: "key",

@@ -6,7 +6,7 @@ import type { Branch, KeyEntry } from "../../api/types.js";
 import { pulseOf } from "../../cluster/model.js";
 import { useAnswer } from "../../ui/answer.js";
 import { messageOf } from "../../ui/task.js";
-import { type Row, rowsOf, SEPARATORS } from "./tree.js";
+import { countKeys, isCountable, type Row, rowsOf, SEPARATORS } from "./tree.js";
 
 /** How many rows are added at once. */
 const ROWS = 200;
@@ -17,8 +17,8 @@ interface Found {
   /** What was asked for. */
   readonly question: string;
   readonly rows: readonly Row[];
-  /** How many keys the level has, with all levels within it. */
-  readonly total: number;
+  /** How many keys the level has, with all levels within it, if they are counted. */
+  readonly total: number | undefined;
   readonly isWhole: boolean;
   readonly error?: string;
 }
@@ -43,13 +43,15 @@ export function useLevel(prefix: string, conflicts: boolean): Level {
   const question = JSON.stringify([place, limit]);
   const last = useRef<Found>(undefined);
   const tookMs = useRef(0);
-  const pulse = usePaced(pulseOf(useCluster()), tookMs);
+  const cluster = useCluster();
+  const skim = !conflicts && !isCountable(cluster);
+  const pulse = usePaced(pulseOf(cluster), tookMs);
   const [found] = useAnswer<Found>({
     pulse: `${question} ${pulse}`,
     ask: async () => {
       const start = performance.now();
       try {
-        last.current = { question, ...(await read(prefix, conflicts, limit)) };
+        last.current = { question, ...(await read({ prefix, conflicts, skim }, limit)) };
       } catch (error) {
         return { ...(last.current ?? NOTHING), question, error: messageOf(error) };
       }
@@ -66,20 +68,20 @@ export function useLevel(prefix: string, conflicts: boolean): Level {
 }
 
 async function read(
-  prefix: string,
-  conflicts: boolean,
+  query: { readonly prefix: string; readonly conflicts: boolean; readonly skim: boolean },
   rowsMax: number,
 ): Promise<Pick<Found, "rows" | "total" | "isWhole">> {
   const keys: KeyEntry[] = [];
   const branches: Branch[] = [];
   for (let after: string | undefined; ;) {
     const limit = Math.min(rowsMax - keys.length - branches.length, LIMIT);
-    const page = await readLevel({ prefix, delimiters: SEPARATORS, conflicts, after, limit });
+    const page = await readLevel({ ...query, delimiters: SEPARATORS, after, limit });
     keys.push(...page.keys);
     branches.push(...page.branches);
     const isWhole = page.after === null;
     if (isWhole || keys.length + branches.length >= rowsMax) {
-      return { rows: rowsOf({ keys, branches }), total: page.total.keys, isWhole };
+      const rows = rowsOf({ keys, branches });
+      return { rows, total: isWhole ? countKeys(rows) : page.total?.keys, isWhole };
     }
     after = page.after;
   }
