@@ -180,6 +180,7 @@ export class Tree {
     }
     if (!isDsyncDurable()) await this.#syncHeader();
     this.#database.resetReadTxn();
+    this.#packs?.forgetReads();
   }
 
   /** The commit has already happened, so an error here never counts as a refused batch. */

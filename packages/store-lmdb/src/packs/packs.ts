@@ -4,6 +4,7 @@
  */
 import { StoreDamagedError, type Batch, type Range } from "@vclock/replica";
 
+import { copied } from "../copied.js";
 import type { Database, Rows } from "../environment.js";
 import { keyText } from "../journal/key-order.js";
 import { rowsIn, type FoundPair, type Pair } from "../rows.js";
@@ -30,6 +31,11 @@ interface Draft {
 export class Packs {
   readonly #pairs: Database;
   readonly #rows: Rows;
+  /**
+   * By table, the pack that was read last in this turn of the event loop. A sync reads the keys of a
+   * record one after the other, so the second read decodes all of them.
+   */
+  readonly #lastRead = new Map<number | undefined, { group: Uint8Array; members?: Member[] }>();
 
   constructor(pairs: Database, packs: Rows) {
     this.#pairs = pairs;
@@ -38,8 +44,19 @@ export class Packs {
 
   find(key: Uint8Array): Member | undefined {
     const group = groupOf(key);
-    return group && this.#membersOf(group, key)[0];
+    if (group === undefined) return undefined;
+    const last = this.#lastRead.get(key[0]);
+    if (last === undefined || Buffer.compare(last.group, group) !== 0) {
+      if (this.#lastRead.size === 0) queueMicrotask(this.forgetReads);
+      this.#lastRead.set(key[0], { group: copied(group, 0, group.length) });
+      return this.#membersOf(group, key)[0];
+    }
+    last.members ??= this.#membersOf(group);
+    return last.members.find((member) => isSameInGroup(member.key, key, group));
   }
+
+  /** Call it when LMDB starts to show a newer commit. */
+  readonly forgetReads = (): void => this.#lastRead.clear();
 
   /** The pairs of a range, ascending. @param alone those that are on their own */
   withMembers(range: Range, alone: Iterable<FoundPair>): Iterable<FoundPair> {
@@ -137,6 +154,13 @@ function decoded(group: Uint8Array, pack: Uint8Array, only?: Uint8Array): Member
   const members = decodePack(group, pack, only);
   if (members !== undefined) return members;
   throw new StoreDamagedError(`the pack ${Buffer.from(group).toString("hex")} is damaged`);
+}
+
+/** The keys of a group can differ only from its last byte on. */
+function isSameInGroup(a: Uint8Array, b: Uint8Array, group: Uint8Array): boolean {
+  if (a.length !== b.length) return false;
+  for (let at = group.length - 1; at < a.length; at++) if (a[at] !== b[at]) return false;
+  return true;
 }
 
 function found(member: Member): FoundPair {
