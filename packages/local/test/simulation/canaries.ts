@@ -190,7 +190,7 @@ export const CANARIES: readonly (readonly [
     "D-2",
     "a change does not take over the context of the one it drops",
     "false conflict|returned|lost edit",
-    24,
+    174,
     {
       edited: (delta, edits) => {
         for (const { key, context } of edits) {
@@ -251,7 +251,7 @@ export const CANARIES: readonly (readonly [
     "D-5",
     "a gap is ignored",
     "divergence|order|reset",
-    6,
+    115,
     // The digest that follows a new boot id would show the delete, too.
     { ...changes({ floor: VersionVector.empty }), ...ONE_BOOT_ID, scene: checkGap },
   ],
@@ -259,7 +259,7 @@ export const CANARIES: readonly (readonly [
     "D-5",
     "a pull starts over after an error",
     "stuck",
-    5,
+    8,
     needing(
       "slow",
       patch(
@@ -355,7 +355,7 @@ export const CANARIES: readonly (readonly [
     "D-10",
     "a new boot id is trusted",
     "divergence|vanished|lost edit",
-    45,
+    54,
     needing("disasters", ONE_BOOT_ID),
   ],
   [

@@ -8,28 +8,29 @@
  *
  * @see SPEC.md R-10
  */
-import { VersionVector } from "@vclock/clock";
+import type { VersionVector } from "@vclock/clock";
 import type { ChangedKey, ChangesReply, ChangesRequest } from "@vclock/protocol";
-import { continuesWatch } from "@vclock/protocol/internal";
-import { StoreError } from "../../errors.js";
+import { continuesWatch, isComplete } from "@vclock/protocol/internal";
 import type { Core } from "../../state/core.js";
-import { changedBetween } from "../../state/layout/index-entries.js";
 import { deviceReply } from "../replies/device-reply.js";
 import { shown } from "../replies/shown.js";
 import type { RequestTable } from "../request-table.js";
 import { type WaitingRequest, whenDone } from "../waiting-request.js";
 import { Followed } from "./followed.js";
 import { Page, type Show } from "./page.js";
+import { Pins } from "./pins.js";
 import { IndexDroppedError, type Plan, Planner } from "./plan.js";
 import { RecentChanges } from "./recent-changes.js";
 import { SharedReplies } from "./shared-replies.js";
 import { StoredDeletes } from "./stored-deletes.js";
+import { type Watch, Watches } from "./watches.js";
 
 /**
- * What each of the two queues may take before the next batch: answers, pages made for them, their
- * cost in keys and their bytes, and keys compared for shared replies. Writes wait meanwhile.
+ * What a queue may take before the next batch: answers, their cost in keys read, and their bytes.
+ * Writes wait meanwhile, so long downloads get little.
  */
-const STEP_MAX = { answers: 1_024, pages: 64, cost: 1_000, bytes: 16 << 20, compared: 16_000 };
+const NEAR_MAX = { answers: 2_048, cost: 4_000, bytes: 16 << 20 };
+const FAR_MAX = { answers: 64, cost: 1_000, bytes: 16 << 20 };
 /** A device that has waited this long for its index gets a short page, and so does not time out. */
 const INDEX_WAIT_MS = 2_000;
 /**
@@ -38,8 +39,6 @@ const INDEX_WAIT_MS = 2_000;
  */
 const WAIT_GRAIN_MS = 1_000;
 const LONG_WAIT_MS = 20 * WAIT_GRAIN_MS;
-/** A follower that was woken will ask again. Changes are kept in memory for it for this long. */
-const RETURN_MS = 1_000;
 
 /**
  * The requests for changes. *Due* ones wait for a moment when no batch is in flight, *held* ones for
@@ -54,26 +53,19 @@ export class Changes {
   readonly #far = new Set<WaitingRequest>();
   /** The held ones, each with the id of its index. */
   readonly #held = new Map<WaitingRequest, number>();
-  /** Those that wait, or have waited, for a change. */
-  readonly #watching = new Map<WaitingRequest, Followed>();
-  /** The same by prefix, and the lengths of these prefixes. */
-  readonly #byPrefix = new Map<string, Set<WaitingRequest>>();
-  readonly #lengths = new Set<number>();
-  readonly #recent = new RecentChanges();
+  readonly #watches: Watches;
   readonly #storedDeletes: StoredDeletes;
   readonly #planner: Planner;
-  readonly #shared = new SharedReplies(this.#recent);
+  readonly #pins: Pins;
+  readonly #shared = new SharedReplies();
   #count = 0;
-  /** A durable clock up to which nothing has changed for the idle ones. */
-  #lookedAt = VersionVector.empty;
-  #wokenAtMs = Number.NEGATIVE_INFINITY;
   /**
    * The keys in the answers of this step. Followers of one key get the same object, so that a
    * server can encode it once.
    */
   readonly #shown = new Map<string, ChangedKey>();
-  /** What the current queue has taken of `STEP_MAX`. */
-  #spent = { answers: 0, pages: 0, cost: 0, bytes: 0 };
+  /** What the current queue has taken in this step. */
+  #spent = { answers: 0, cost: 0, bytes: 0 };
   /**
    * Whether a client has ever asked. It may ask again at any time, and must then learn of what has
    * expired meanwhile.
@@ -83,8 +75,11 @@ export class Changes {
   constructor(core: Core, table: RequestTable) {
     this.#core = core;
     this.#table = table;
+    const recent = new RecentChanges();
+    this.#watches = new Watches(core, recent);
+    this.#pins = new Pins(core);
     this.#storedDeletes = new StoredDeletes(core);
-    this.#planner = new Planner(core, this.#recent, this.#storedDeletes);
+    this.#planner = new Planner(core, recent, this.#storedDeletes);
   }
 
   get count(): number {
@@ -105,7 +100,7 @@ export class Changes {
       this.#near.delete(waiting);
       this.#far.delete(waiting);
       this.#held.delete(waiting);
-      this.#endWatch(waiting);
+      this.#watches.end(waiting);
     });
     const { since } = waiting.request as ChangesRequest;
     const isFar = since !== undefined && !this.#planner.isNear(since);
@@ -121,22 +116,22 @@ export class Changes {
       this.#held.delete(waiting);
       this.#far.add(waiting);
     }
-    if (this.#near.size > 0) this.#serve(this.#near);
-    if (this.#far.size > 0) this.#serve(this.#far);
+    if (this.#near.size > 0) this.#serve(this.#near, NEAR_MAX);
+    if (this.#far.size > 0) this.#serve(this.#far, FAR_MAX);
   }
 
   /** The time to wait for a change is up. */
   expired(waiting: WaitingRequest, since: VersionVector): void {
-    const next = this.#near.has(waiting) ? since : this.#lookedAt;
-    this.#table.finish(waiting, this.#replyOf(this.#followedBy(waiting), next, next));
+    const next = this.#near.has(waiting) ? since : this.#watches.lookedAt;
+    const { followed } = this.#watches.get(waiting) as Watch;
+    this.#table.finish(waiting, this.#replyOf(followed, next, next));
   }
 
-  #serve(queue: Set<WaitingRequest>): void {
-    const spent = (this.#spent = { answers: 0, pages: 0, cost: 0, bytes: 0 });
+  #serve(queue: Set<WaitingRequest>, max: typeof NEAR_MAX): void {
+    const spent = (this.#spent = { answers: 0, cost: 0, bytes: 0 });
     for (const waiting of queue) {
-      if (++spent.answers > STEP_MAX.answers || spent.pages >= STEP_MAX.pages) break;
-      if (spent.cost >= STEP_MAX.cost || spent.bytes >= STEP_MAX.bytes) break;
-      if (this.#shared.compared >= STEP_MAX.compared) break;
+      if (++spent.answers > max.answers || spent.cost >= max.cost || spent.bytes >= max.bytes)
+        break;
       queue.delete(waiting);
       try {
         this.#table.guard(waiting, () => this.#answer(waiting));
@@ -149,127 +144,94 @@ export class Changes {
     this.#shared.clear();
   }
 
-  /**
-   * An idle request is due when a key with its prefix has changed. All are due if one step cannot
-   * check every change.
-   */
   #wake(): void {
-    const { clock } = this.#core.state.durable;
-    const isFollowed = this.#watching.size > 0 || this.#core.nowMs < this.#wokenAtMs + RETURN_MS;
-    const woken = new Set<Iterable<WaitingRequest> | undefined>();
-    try {
-      for (const [node, until] of isFollowed ? clock : []) {
-        const after = this.#lookedAt.get(node);
-        if (after >= until) continue;
-        const entries = changedBetween(this.#core, node, after, until);
-        // Deletes that the store has forgotten meanwhile may still be in a prefix index.
-        const lacksDeletes = after < this.#core.state.forgotten.horizon.get(node);
-        if (lacksDeletes || entries.length >= this.#core.tuning.pullEntriesMax)
-          woken.add(this.#watching.keys());
-        else this.#recent.add(node, after, until, entries);
-        for (const { key } of entries)
-          for (const length of this.#lengths) woken.add(this.#byPrefix.get(key.slice(0, length)));
-      }
-    } catch (error) {
-      if (!(error instanceof StoreError)) throw error;
-      woken.add(this.#watching.keys());
-    }
-    for (const same of woken) this.#makeDue(same);
-    this.#lookedAt = clock;
-  }
-
-  #makeDue(woken: Iterable<WaitingRequest> = []): void {
-    for (const waiting of woken) {
+    const since = this.#watches.lookedAt;
+    for (const { waiting } of this.#watches.wake()) {
       if (this.#near.has(waiting)) continue;
-      this.#wokenAtMs = this.#core.nowMs;
-      waiting.wait = { type: "change", since: this.#lookedAt };
+      waiting.wait = { type: "change", since };
       this.#near.add(waiting);
     }
   }
 
-  #endWatch(waiting: WaitingRequest): void {
-    const prefixes = this.#watching.get(waiting)?.all;
-    if (prefixes === undefined) return;
-    this.#watching.delete(waiting);
-    for (const prefix of prefixes) {
-      const same = this.#byPrefix.get(prefix);
-      if (same?.delete(waiting) === true && same.size === 0) this.#byPrefix.delete(prefix);
-    }
-    if (this.#watching.size === 0) this.#lengths.clear();
+  #answer(waiting: WaitingRequest): void {
+    const watch = this.#watches.get(waiting);
+    const { wait } = waiting;
+    if (watch === undefined || wait.type !== "change") return this.#answerFirst(waiting);
+    const { followed, news } = watch;
+    const reply = this.#shared.replyTo(watch, () =>
+      this.#page(waiting, followed, this.#planner.plan(followed, wait.since, news), wait.since),
+    );
+    watch.news = [];
+    this.#send(waiting, reply);
   }
 
-  #answer(waiting: WaitingRequest): void {
-    const core = this.#core;
-    const followed = this.#followedBy(waiting);
-    const { request } = followed;
-    const { clock } = core.state.durable;
-    const { wait, origin } = waiting;
-    const isWoken = wait.type === "change";
-    if (!isWoken) followed.register();
-    const since = isWoken ? wait.since : request.since;
+  #answerFirst(waiting: WaitingRequest): void {
+    const followed = new Followed(this.#core, waiting);
+    followed.register();
+    const { since, device, waitMs } = followed.request;
+    const { clock } = this.#core.state.durable;
     if (since === undefined)
       return this.#table.finish(waiting, this.#replyOf(followed, clock, clock));
-    // Most requests that are woken get a shared reply, and need no plan.
-    const plan = isWoken ? undefined : this.#planner.plan(followed, since);
-    if (plan?.awaited !== undefined && this.#mayHold(waiting)) {
-      this.#spent.pages++;
+    const plan = this.#planner.plan(followed, since);
+    if (plan.awaited !== undefined && this.#mayHold(waiting)) {
       this.#held.set(waiting, plan.awaited);
       return;
     }
-    const untilMs = endOfWait(request, waiting.arrivedMs);
-    const mayWait = untilMs > core.nowMs;
-    const make = (): ChangesReply | undefined =>
-      this.#page(followed, plan ?? this.#planner.plan(followed, since), since, mayWait);
-    // Only requests that were woken together have the same `since`. A gap is each device's own.
-    const isShared = isWoken && this.#watching.size > 1 && followed.floor().floor.size === 0;
-    const reply = isShared
-      ? this.#shared.replyTo(request, followed.all, { since, clock }, make)
-      : make();
-    if (reply !== undefined) {
-      if (!(origin.type === "client" && origin.mayStand && mayWait && continuesWatch(reply)))
-        return this.#table.finish(waiting, reply);
-      core.outbox.standingReply(origin.client, reply);
+    const reply = this.#page(waiting, followed, plan, since);
+    if (device !== undefined && !followed.wantsDigest) {
+      // A device compares after it has caught up, and before it watches.
+      if (waitMs > 0) this.#pins.release(followed);
+      else if (reply !== undefined && isComplete(reply) && !followed.isFirstListing)
+        this.#pins.add(followed, reply.floor.size > 0);
     }
-    waiting.wait = { type: "change", since: clock };
-    this.#table.waitUntil(waiting, untilMs);
-    if (!isWoken) this.#beginWatch(waiting, followed);
+    this.#send(waiting, reply);
+    if (!waiting.done) this.#watches.begin(waiting, followed);
   }
 
-  #followedBy(waiting: WaitingRequest): Followed {
-    return this.#watching.get(waiting) ?? new Followed(this.#core, waiting);
+  /** Ends the request with its reply, or lets it wait for the next change. */
+  #send(waiting: WaitingRequest, reply: ChangesReply | undefined): void {
+    const { outbox, state } = this.#core;
+    const { origin } = waiting;
+    if (reply !== undefined) {
+      if (
+        !(
+          origin.type === "client" &&
+          origin.mayStand &&
+          this.#mayWait(waiting) &&
+          continuesWatch(reply)
+        )
+      )
+        return this.#table.finish(waiting, reply);
+      outbox.standingReply(origin.client, reply);
+    }
+    waiting.wait = { type: "change", since: state.durable.clock };
+    this.#table.waitUntil(waiting, endOfWait(waiting));
+  }
+
+  #mayWait(waiting: WaitingRequest): boolean {
+    return this.#core.nowMs < endOfWait(waiting);
   }
 
   #mayHold({ arrivedMs, deadlineMs }: WaitingRequest): boolean {
     return this.#core.nowMs < arrivedMs + Math.min(INDEX_WAIT_MS, (deadlineMs - arrivedMs) / 2);
   }
 
-  #beginWatch(waiting: WaitingRequest, followed: Followed): void {
-    this.#watching.set(waiting, followed);
-    for (const prefix of followed.all) {
-      const same = this.#byPrefix.get(prefix) ?? new Set();
-      this.#byPrefix.set(prefix, same.add(waiting));
-      this.#lengths.add(prefix.length);
-    }
-  }
-
   /** @returns `undefined` if the request goes on waiting */
   #page(
+    waiting: WaitingRequest,
     followed: Followed,
     plan: Plan,
     since: VersionVector,
-    mayWait: boolean,
   ): ChangesReply | undefined {
-    const { clock } = this.#core.state.durable;
-    const page = new Page(this.#core, followed, plan, this.#show);
+    const pin = followed.wantsDigest ? this.#pins.find(followed) : undefined;
+    const page = new Page(this.#core, { followed, plan, pin, show: this.#show });
     const next = page.fill(since);
-    this.#spent.pages++;
     this.#spent.cost += page.cost;
     this.#spent.bytes += page.bytes;
-    const isComplete = next.dominates(clock);
-    if (!isComplete && page.isWasteful) followed.indexVersions();
-    return mayWait && isComplete && page.isEmpty
-      ? undefined
-      : this.#replyOf(followed, next, clock, page);
+    const isLast = next.dominates(page.clock);
+    if (!isLast && page.isWasteful) followed.indexVersions();
+    if (isLast && page.isEmpty && this.#mayWait(waiting)) return undefined;
+    return this.#replyOf(followed, next, page.clock, page);
   }
 
   readonly #show: Show = (key, isUnmerged, isKept) => {
@@ -309,7 +271,8 @@ export class Changes {
   }
 }
 
-function endOfWait({ device, waitMs, wantsReceipts }: ChangesRequest, arrivedMs: number): number {
+function endOfWait({ request, arrivedMs }: WaitingRequest): number {
+  const { device, waitMs, wantsReceipts } = request as ChangesRequest;
   if (wantsReceipts === true) return arrivedMs;
   const endMs = arrivedMs + waitMs;
   return device !== undefined && waitMs >= LONG_WAIT_MS ? endMs - (endMs % WAIT_GRAIN_MS) : endMs;

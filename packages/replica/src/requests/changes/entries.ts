@@ -1,5 +1,5 @@
 /** Sources of one node's operations, in order of their counters, and the merge of several. */
-import type { Dot } from "@vclock/clock";
+import type { Dot, NodeId } from "@vclock/clock";
 
 export interface Entry {
   readonly counter: number;
@@ -11,9 +11,20 @@ export interface Entry {
 
 export type KeyedEntry = Entry & { readonly key: string };
 
-export function entryOf(operation: { dot: Dot; key: string; isDelete?: boolean }): KeyedEntry {
-  const { dot, key, isDelete = false } = operation;
+export interface Operation {
+  readonly dot: Dot;
+  readonly key: string;
+  readonly isDelete?: boolean;
+}
+
+export function entryOf({ dot, key, isDelete = false }: Operation): KeyedEntry {
   return { counter: dot.counter, key, isDelete };
+}
+
+/** The source of those operations in memory that are of one node. */
+export function sourceOf(operations: readonly Operation[], node: NodeId): Source {
+  const entries = operations.filter(({ dot }) => dot.node === node).map(entryOf);
+  return [entries.sort((a, b) => a.counter - b.counter)];
 }
 
 /** Gives its entries a few at a time, and keeps no range of the store open in between. */
@@ -35,10 +46,13 @@ export function* inStretches(
   }
 }
 
-/** The entries of several sources in order, each counter once. */
+/** The entries of several sources in order, each counter once: from the first source that has it. */
 export class MergedEntries {
   readonly #cursors: Cursor[];
   #after: number;
+  /** The one that gave the last entry, and the next counter of all others. */
+  #leader: Cursor | undefined;
+  #runnerUp = 0;
 
   constructor(sources: readonly Source[], after: number) {
     const cursors = sources.map((source) => new Cursor(source));
@@ -47,13 +61,24 @@ export class MergedEntries {
   }
 
   next(): Entry | undefined {
+    let first = this.#leader?.firstAfter(this.#after);
+    if (first === undefined || first.counter >= this.#runnerUp) first = this.#findLeader();
+    if (first !== undefined) this.#after = first.counter;
+    return first;
+  }
+
+  #findLeader(): Entry | undefined {
     let first: Entry | undefined;
+    this.#runnerUp = Infinity;
     for (const cursor of this.#cursors) {
       const entry = cursor.firstAfter(this.#after);
-      if (entry !== undefined && (first === undefined || entry.counter < first.counter))
-        first = entry;
+      if (entry === undefined) continue;
+      const lowest = first?.counter ?? Infinity;
+      this.#runnerUp = Math.min(this.#runnerUp, Math.max(lowest, entry.counter));
+      if (entry.counter >= lowest) continue;
+      first = entry;
+      this.#leader = cursor;
     }
-    if (first !== undefined) this.#after = first.counter;
     return first;
   }
 }

@@ -14,6 +14,7 @@ import {
   receiptPrefix,
   spaceKeyOf,
 } from "@vclock/protocol/internal";
+import { firstWhere } from "../../first-where.js";
 import type { Core } from "../../state/core.js";
 import type { Head } from "../../state/prefixes/head.js";
 import type { WaitingRequest } from "../waiting-request.js";
@@ -27,12 +28,10 @@ const NONE_OMITTED: Omitted = new Map();
 
 export class Followed {
   readonly request: ChangesRequest;
-  /** Those of the request, without the ones that lie within another. */
+  /** Those of the request in order, without the ones that lie within another. */
   readonly prefixes: readonly string[];
-  /** The prefix of a device's receipts. */
-  readonly receipts: string | undefined;
-  /** The prefixes, and then that of the receipts. */
-  readonly all: readonly string[];
+  /** The prefix of its receipts, if it is a device. */
+  readonly receipts: readonly string[];
   readonly #core: Core;
   readonly #user: string | undefined;
   readonly #matches: (key: string) => boolean;
@@ -43,8 +42,7 @@ export class Followed {
     this.request = request as ChangesRequest;
     const { device, pattern } = this.request;
     this.prefixes = outermost(prefixesOf(this.request));
-    this.receipts = device && receiptPrefix(device.writer);
-    this.all = this.receipts === undefined ? this.prefixes : [...this.prefixes, this.receipts];
+    this.receipts = device === undefined ? [] : [receiptPrefix(device.writer)];
     this.#matches = patternFilter(pattern);
   }
 
@@ -54,14 +52,26 @@ export class Followed {
     return device !== undefined && waitMs === 0 && (begun !== undefined || since?.size === 0);
   }
 
+  /** Names a device. Another user cannot pose as it. */
+  get device(): string {
+    return `${this.#user} ${this.request.device?.writer}`;
+  }
+
   get wantsDigest(): boolean {
     return this.request.device !== undefined && this.request.wantsDigest === true;
   }
 
   has(key: string): boolean {
     // Short prefixes also match the receipts of other writers.
-    if (isReceiptKey(key)) return this.receipts !== undefined && hasPrefix(key, this.receipts);
-    return isWithin(this.prefixes, key) && this.#matches(key);
+    if (isReceiptKey(key)) return isWithin(this.receipts, key);
+    return this.prefixOf(key) !== undefined && this.#matches(key);
+  }
+
+  /** The one of the prefixes that a key starts with. */
+  prefixOf(key: string): string | undefined {
+    const after = firstWhere(this.prefixes, (each) => each > key);
+    const prefix = after === 0 ? undefined : this.prefixes[after - 1];
+    return prefix !== undefined && hasPrefix(key, prefix) ? prefix : undefined;
   }
 
   /** The index that keeps the deletes of one of the prefixes. */

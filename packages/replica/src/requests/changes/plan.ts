@@ -10,8 +10,7 @@
  *
  * @see SPEC.md R-10, R-25
  */
-import type { Dot, NodeId, VersionVector } from "@vclock/clock";
-import { isWithin } from "@vclock/protocol/internal";
+import type { NodeId, VersionVector } from "@vclock/clock";
 import { StoreError } from "../../errors.js";
 import type { Core } from "../../state/core.js";
 import { indexEntries } from "../../state/layout/index-entries.js";
@@ -20,14 +19,17 @@ import type { Head } from "../../state/prefixes/head.js";
 import { readDeletes } from "../../state/prefixes/kept-deletes.js";
 import { VersionList } from "../../state/prefixes/version-list.js";
 import { containersWith } from "../../state/salvage.js";
-import { entryOf, inStretches, type Source } from "./entries.js";
+import { entryOf, inStretches, type Operation, type Source, sourceOf } from "./entries.js";
 import { type Followed, isPresence } from "./followed.js";
 import type { RecentChanges } from "./recent-changes.js";
 import type { StoredDeletes } from "./stored-deletes.js";
+import type { News } from "./watches.js";
 
 /** As shares of `pullEntriesMax`: a scan that is cheap in any case, and a small prefix. */
 const NEAR = 1 / 16;
 const SMALL = 1 / 64;
+/** What an operation in memory costs, compared with one in the store. */
+const IN_MEMORY = 1 / 8;
 
 export interface Plan {
   /** Together they have all followed operations of a node in a range, and maybe others. */
@@ -45,12 +47,6 @@ export class Planner {
   readonly #core: Core;
   readonly #recent: RecentChanges;
   readonly #stored: StoredDeletes;
-  readonly #fromMemory: Plan = {
-    listedRows: 0,
-    sources: (node, after, until) => [
-      [this.#recent.between(node, after, until)?.map(entryOf) ?? []],
-    ],
-  };
 
   constructor(core: Core, recent: RecentChanges, stored: StoredDeletes) {
     this.#core = core;
@@ -58,20 +54,25 @@ export class Planner {
     this.#stored = stored;
   }
 
-  /** Whether so few operations came after a clock that reading all of them is cheap. */
+  /** Whether so few operations came after a clock that going through all of them is cheap. */
   isNear(since: VersionVector): boolean {
     const { state, tuning } = this.#core;
-    let operations = 0;
-    for (const [node, until] of state.durable.clock)
-      operations += this.#recent.countAtMost(node, since.get(node), until);
-    return operations <= NEAR * tuning.pullEntriesMax;
+    let cost = 0;
+    for (const [node, until] of state.durable.clock) {
+      const { kept, others } = this.#recent.count(node, since.get(node), until);
+      cost += kept * IN_MEMORY + others;
+    }
+    return cost <= NEAR * tuning.pullEntriesMax;
   }
 
-  /** @throws StoreError */
-  plan(followed: Followed, since: VersionVector): Plan {
+  /** @param news of a watch: all its operations beyond `since` @throws StoreError */
+  plan(followed: Followed, since: VersionVector, news?: readonly News[]): Plan {
+    if (news !== undefined) return inMemory(() => news.flatMap(({ entries }) => entries));
     const isNear = this.isNear(since);
     if (isNear && this.#recent.hasAll(since, this.#core.state.durable.clock))
-      return this.#fromMemory;
+      return inMemory((node) =>
+        this.#recent.after(node, since.get(node)).filter(({ key }) => followed.has(key)),
+      );
     const versions = this.#withoutScan(followed, isNear) ?? this.#scan(followed, isNear);
     if (followed.wantsDigest) return versions;
     return {
@@ -84,7 +85,7 @@ export class Planner {
   #withoutScan({ prefixes, receipts }: Followed, isNear: boolean): Plan | undefined {
     const { store, state, tuning } = this.#core;
     const heads: Head[] = [];
-    const listed: { dot: Dot; key: string }[] = [];
+    const listed: Operation[] = [];
     let listedRows = 0;
     const list = (prefix: string, rowsMax: number): boolean => {
       const end = listedRows + rowsMax;
@@ -101,10 +102,9 @@ export class Planner {
       if (head?.stage === "complete") heads.push(head);
       else if (isNear || !list(prefix, share * tuning.pullEntriesMax)) return undefined;
     }
-    if (receipts !== undefined) list(receipts, Infinity);
-    listed.sort((a, b) => a.dot.counter - b.dot.counter);
+    for (const prefix of receipts) list(prefix, Infinity);
     const sources = (node: NodeId, after: number): Source[] => [
-      [listed.filter(({ dot }) => dot.node === node).map(entryOf)],
+      sourceOf(listed, node),
       ...heads.map((head) =>
         this.#guarded(head, new VersionList(store, head.id, node).after(after)),
       ),
@@ -140,7 +140,7 @@ export class Planner {
     if (lacking.length === 0) return sources;
     const forgotten = this.#core.state.forgotten
       .between(node, after, reach)
-      .filter(({ key }) => isWithin(lacking, key))
+      .filter(({ key }) => followed.has(key))
       .map(({ counter, key }) => ({ counter, key, isDelete: true }));
     return [...sources, [forgotten], this.#stored.between(lacking, node, after, reach)];
   }
@@ -164,4 +164,8 @@ export class Planner {
       throw new IndexDroppedError();
     }
   }
+}
+
+function inMemory(operationsOf: (node: NodeId) => readonly Operation[]): Plan {
+  return { listedRows: 0, sources: (node) => [sourceOf(operationsOf(node), node)] };
 }

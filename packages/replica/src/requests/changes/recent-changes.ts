@@ -35,32 +35,26 @@ export class RecentChanges {
     run.after = dropped.at(-1)?.dot.counter ?? run.after;
   }
 
-  /** The entries with `after < counter <= until`; `undefined` if some may be missing. */
-  between(node: NodeId, after: number, until: number): readonly IndexEntry[] | undefined {
+  /** The entries that it has of a node beyond a counter. */
+  after(node: NodeId, counter: number): readonly IndexEntry[] {
     const run = this.#runs.get(node);
-    return spans(run, after, until) ? run.entries.slice(firstAfter(run, after)) : undefined;
+    return run?.entries.slice(firstAfter(run, counter)) ?? [];
   }
 
   /** Whether it has all entries between two clocks. */
   hasAll(since: VersionVector, clock: VersionVector): boolean {
-    for (const [node, until] of clock) {
-      const after = since.get(node);
-      if (after < until && !spans(this.#runs.get(node), after, until)) return false;
-    }
-    return true;
+    return [...clock].every(
+      ([node, until]) => this.count(node, since.get(node), until).others === 0,
+    );
   }
 
-  /** An upper bound on the entries in a range. In a site, most counters have none. */
-  countAtMost(node: NodeId, after: number, until: number): number {
+  /** How many entries of a range it has, and how many others there can be. */
+  count(node: NodeId, after: number, until: number): { kept: number; others: number } {
     const run = this.#runs.get(node);
     if (run === undefined || after < run.after || after > run.until)
-      return Math.max(0, until - after);
-    return run.entries.length - firstAfter(run, after) + until - run.until;
+      return { kept: 0, others: Math.max(0, until - after) };
+    return { kept: run.entries.length - firstAfter(run, after), others: until - run.until };
   }
-}
-
-function spans(run: Run | undefined, after: number, until: number): run is Run {
-  return run?.until === until && after >= run.after;
 }
 
 function firstAfter({ entries }: Run, counter: number): number {

@@ -70,7 +70,7 @@ it("a request stands until its time is up, or its client is gone", () => {
   expect(waiting()).toBe(0);
 });
 
-it("the search for a shared reply counts towards the work of a step", () => {
+it("the other keys of a batch do not delay a shared reply", () => {
   const { cluster, world, follow } = setUp();
   const followers = Array.from({ length: 100 }, () => follow("a/"));
   const change = { value: valueOf("v"), context: undefined, ttlMs: undefined };
@@ -79,9 +79,6 @@ it("the search for a shared reply counts towards the work of a step", () => {
   const update = { type: "update", key: "a/1", consistency: "one", others } as const;
   world.request("s1", { ...update, ...change, ...terms });
   world.commit("s1");
-  const answered = () => followers.filter(({ replies }) => replies().length > 0).length;
-  expect(answered()).toBeLessThan(20);
-  for (let step = 0; step < 10; step++) world.step("s1", [{ type: "tick" }]);
   expect(followers.map(({ keys }) => keys())).toEqual(followers.map(() => [["a/1"]]));
   expect(cluster.status("s1").waitingRequests).toBe(100);
 });

@@ -5,7 +5,7 @@
  * find no index. So the first follower that passes a stretch of them sorts it by keys for the others.
  * A stretch stays complete, because the store gains no dot that its clock covers.
  */
-import type { NodeId } from "@vclock/clock";
+import { type NodeId, VersionVector } from "@vclock/clock";
 import { hasPrefix } from "@vclock/protocol/internal";
 import { firstWhere } from "../../first-where.js";
 import type { Core } from "../../state/core.js";
@@ -29,6 +29,8 @@ export class StoredDeletes {
   /** In order, and without overlaps. */
   readonly #byNode = new Map<NodeId, Stretch[]>();
   #count = 0;
+  /** The store has none up to here. Passing the rows that it has just removed would be slow. */
+  #noneUntil = VersionVector.empty;
 
   constructor(core: Core) {
     this.#core = core;
@@ -36,7 +38,9 @@ export class StoredDeletes {
 
   /** Frees the memory once the store has forgotten most of these deletes. */
   prune(): void {
-    if (this.#count <= 2 * this.#core.state.durable.deletes) return;
+    const { deletes, clock } = this.#core.state.durable;
+    if (deletes === 0) this.#noneUntil = clock;
+    if (this.#count <= 2 * deletes) return;
     this.#byNode.clear();
     this.#count = 0;
   }
@@ -46,7 +50,7 @@ export class StoredDeletes {
     const take = Math.max(1, Math.min(STRETCH_MAX, this.#core.tuning.pullEntriesMax));
     const stretches = this.#byNode.get(node) ?? [];
     this.#byNode.set(node, stretches);
-    for (let from = after; from < until;) {
+    for (let from = Math.max(after, this.#noneUntil.get(node)); from < until;) {
       const at = firstWhere(stretches, (each) => each.until > from);
       const known = stretches[at];
       if (known !== undefined && known.after <= from) {
@@ -61,6 +65,9 @@ export class StoredDeletes {
         entryOf,
       );
       const reach = entries[take - 1]?.counter ?? end;
+      const none = (entries[0]?.counter ?? end + 1) - 1;
+      if (from === this.#noneUntil.get(node) && none > from)
+        this.#noneUntil = this.#noneUntil.with(node, none);
       if (entries.length >= KEPT_SHARE * take) {
         const byKey = entries.toSorted((a, b) => (a.key < b.key ? -1 : 1));
         stretches.splice(at, 0, { after: from, until: reach, byKey });

@@ -1,5 +1,5 @@
 /** Prefix indexes where they meet faults, limits and time (SPEC.md R-25). */
-import { VersionVector } from "@vclock/clock";
+import { CausalContext, VersionVector } from "@vclock/clock";
 import { digestOf, erasureNotice } from "@vclock/protocol/internal";
 import { describe, expect, it } from "vitest";
 import { additionOf, updateOf } from "../../../test/support/changes.js";
@@ -59,11 +59,56 @@ it("each page's digest is that of its versions, with siblings, counters, TTLs an
     .catchUp("s1")
     .flatMap(({ changes }) => changes);
   const keys = [...new Map(listed.map((each) => [each.key, each])).values()];
-  const pages = deviceOf(cluster, "p/1", "q/", "p/").catchUp("s1", { wantsDigest: true });
+  const pages = deviceOf(cluster, "p/1", "q/", "p/").catchUp("s1", { wantsDigest: true, limit: 2 });
   expect(pages.length).toBeGreaterThan(4);
   expect(pages.map(({ digest }) => digest)).toEqual(
     pages.map(({ next }, at) => digestOf(keys, pages[at - 1]?.next, next)),
   );
+});
+
+describe("while others write, a device that has caught up", () => {
+  function returned() {
+    const { cluster, world, device } = followed();
+    const context = CausalContext.empty;
+    for (const key of ["p/1", "p/2"]) cluster.update("s1", key, "sibling", { context });
+    const listed = deviceOf(cluster, "p/")
+      .catchUp("s1")
+      .flatMap(({ changes }) => changes);
+    const keys = [...new Map(listed.map((each) => [each.key, each])).values()];
+    device.catchUp("s1");
+    const { since: clock } = device;
+    cluster.askUpdate("s1", "p/0", "refused");
+    world.refuse("s1");
+    world.heal();
+    const [first] = cluster.read("s1", "p/1").versions;
+    cluster.delete("s1", "p/1", { context: context.add(first!.dot) });
+    cluster.update("s1", "p/3", "sibling", { context });
+    for (let round = 0; round < 2; round++) write(cluster, ["p/2", "p/4", "p/new"]);
+    remove(cluster, ["p/5"]);
+    device.since = VersionVector.empty;
+    return { cluster, device, keys, clock };
+  }
+
+  it("gets the digests of the cut that it has", () => {
+    const { device, keys, clock } = returned();
+    const pages = device.catchUp("s1", { wantsDigest: true, limit: 2 });
+    expect(pages.length).toBeGreaterThan(2);
+    expect(pages).toMatchObject(
+      pages.map(({ next }, at) => ({ clock, digest: digestOf(keys, pages[at - 1]?.next, next) })),
+    );
+  });
+
+  it("gets those of the present cut for a newer session, another prefix, or as another user", () => {
+    const { cluster } = returned();
+    const { clock } = cluster.status("s1");
+    const device = { writer: "phone", prefixes: [] };
+    for (const [more, user] of [[{ session: clock }], [{ prefix: "" }], [{}, "app:eve"]] as const) {
+      const request = changesRequest({ prefix: "p/", device, wantsDigest: true, ...more });
+      const client = cluster.world.request("s1", request, user);
+      cluster.world.settle();
+      expect(cluster.answered(client, "changesReply").clock).toEqual(clock);
+    }
+  });
 });
 
 it("a first listing gets only the deletes that come after its first page", () => {

@@ -80,7 +80,7 @@ export const RESTORE_CANARIES: readonly (readonly [string, string, number, Space
   [
     "a step-down is not sent again",
     "undone",
-    13,
+    15,
     forgetting(({ key }) => key.endsWith(STEPPED_DOWN)),
   ],
 ];
