@@ -1,11 +1,13 @@
 /** Presence with real servers. `presence-machine.long.test.ts` has its timing. */
+import { partOf } from "@vclock/protocol";
+import { natsVersion } from "@vclock/toolkit/nats";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import type { DeviceFoundation } from "../src/foundation/device-foundation.js";
 import { foundationOf, getChannel } from "../src/foundation/index.js";
 import { memoryStorage } from "../src/index.js";
 import { openPresence } from "../src/presence.js";
 import { PRESENCE, seenBy, SPACE, startTeam } from "./support/presence.js";
-import { clientOf, SETUPS, startCluster } from "./support/servers.js";
+import { clientOf, SETUPS, startCluster, startSite } from "./support/servers.js";
 import { all, eventually, open } from "./support/world.js";
 
 const oneServer = (options: object) => startCluster(1, options);
@@ -209,3 +211,59 @@ describe("presence", { timeout: 120_000 }, () => {
     expect(() => openPresence(local, SPACE)).toThrow("closed");
   });
 });
+
+describe.each(SETUPS)("presence in 50 spaces of $name", { timeout: 120_000 }, ({ start }) => {
+  const spaces = Array.from({ length: 50 }, (_, at) => `spaces/{app:ann/s${at}}/`);
+
+  async function meet() {
+    const { deviceOf, backend } = await startTeam(start, { requestsPerSecond: 50 });
+    await Promise.all(spaces.map((space) => backend.update(`${space}members/app:bob`, "reader")));
+    const [ann, bob] = [await deviceOf("ann"), await deviceOf("bob", 1)];
+    await Promise.all([ann.local.synced(), bob.local.synced()]);
+    const requests = vi.spyOn(getChannel(foundationOf(bob.local)), "request");
+    const ofAnn = spaces.map((space) => openPresence(ann.local, space));
+    const ofBob = spaces.map((space) => openPresence(bob.local, space));
+    /** Ann sets a state in each space, and Bob sees it in all from `first` on. */
+    const show = async (text: string, first = 0): Promise<void> => {
+      for (const [at, presence] of ofAnn.entries()) presence.set(`${text} ${at}`);
+      const expected = spaces.map((_, at) => [["app:ann", `${text} ${at}`]]);
+      await eventually(() => expect(ofBob.map(seenBy).slice(first)).toEqual(expected.slice(first)));
+    };
+    await show("hello");
+    return { backend, ofBob, requests, show };
+  }
+
+  it("needs fewer requests than there are spaces", async () => {
+    const { requests } = await meet();
+    expect(requests.mock.calls.length).toBeLessThan(spaces.length);
+  });
+
+  it("continues in the others after a removal from one", async () => {
+    const { backend, ofBob, show } = await meet();
+    const failed = new Set<number>();
+    for (const [at, each] of ofBob.entries()) each.subscribe(() => each.error && failed.add(at));
+    await backend.update(`${spaces[0]}members/app:bob`, "none");
+    await show("again", 1);
+    await eventually(() => expect(ofBob[0]?.error?.detail).toBe("no-permission"));
+    expect([...failed]).toEqual([0]);
+  });
+});
+
+it.skipIf(natsVersion === undefined)(
+  "a worker that is down ends presence only in its spaces",
+  async () => {
+    const { deviceOf, servers } = await startTeam(startSite);
+    const spaces = Array.from({ length: 12 }, (_, at) => `spaces/{app:ann/s${at}}/`);
+    const [phone, laptop] = [await deviceOf("ann"), await deviceOf("ann")];
+    const writers = spaces.map((space) => openPresence(phone.local, space));
+    const readers = spaces.map((space) => openPresence(laptop.local, space));
+    const seen = () => readers.map(({ others }) => others[0]?.state);
+    for (const each of writers) each.set(1);
+    await eventually(() => expect(seen()).toEqual(spaces.map(() => 1)));
+    await servers.stopWorker(1);
+    for (const each of writers) each.set(2);
+    const expected = spaces.map((space) => (partOf(space, 4) < 2 ? 2 : undefined));
+    await eventually(() => expect(seen()).toEqual(expected));
+  },
+  120_000,
+);

@@ -10,11 +10,7 @@ import {
 import type { Write } from "./announcer.js";
 import type { Read } from "./follower.js";
 import type { Input } from "./machine.js";
-import { WAIT_MS } from "./timing.js";
-
-const PAGE_KEYS = 1_000;
-/** Only a reply to a device has the server's time. This writer has no receipts. */
-const DEVICE = { writer: "presence", prefixes: [] };
+import { getSharedReads, isFailureOfSpace } from "./shared-reads.js";
 
 const OUTDATED: Failure = {
   code: "VC_OUTDATED_SERVER",
@@ -25,6 +21,7 @@ export class Requests {
   readonly #foundation: Foundation;
   readonly #space: string;
   readonly #inFlight = new Map<"read" | "write", AbortController>();
+  #readsAlone = false;
 
   constructor(foundation: Foundation, space: string) {
     this.#foundation = foundation;
@@ -35,26 +32,15 @@ export class Requests {
     for (const kind of kinds) this.#inFlight.get(kind)?.abort();
   }
 
-  async read({ since, session, isListing }: Read): Promise<Input> {
-    const { user } = this.#foundation;
+  async read(read: Read): Promise<Input> {
     const signal = this.#begin("read");
-    const request = {
-      type: "changes",
-      prefix: presencePrefix(this.#space),
-      since,
-      session: session.merge(this.#foundation.session),
-      limit: PAGE_KEYS,
-      unmerged: true,
-      waitMs: isListing ? 0 : WAIT_MS,
-      device: isListing ? DEVICE : undefined,
-    } as const;
+    const terms = { prefix: presencePrefix(this.#space), signal, isAlone: this.#readsAlone };
     try {
-      const reply = await getChannel(this.#foundation).request(request, {
-        owner: { user },
-        signal,
-      });
+      const reply = await getSharedReads(this.#foundation).read({ ...read, ...terms });
+      this.#readsAlone = false;
       return { type: "read", reply };
     } catch (error) {
+      this.#readsAlone ||= isFailureOfSpace(failureOf(error));
       const failure = await this.#explain(failureOf(error), signal);
       return signal.aborted ? { type: "readCancelled" } : { type: "readFailed", failure };
     }

@@ -11,6 +11,7 @@ import {
   spaceKeyOf,
 } from "@vclock/protocol/internal";
 import { TooLargeError } from "@vclock/sdk";
+import { onAbort } from "@vclock/sdk/internal";
 import type { Local } from "../api.js";
 import {
   encodeValue,
@@ -91,7 +92,7 @@ export class Room {
         queueMicrotask(() => this.#input({ type: "reconnected" })),
       ),
       foundation.beforeClose(() => this.#closeGuests()),
-      listen(foundation.closed, "abort", () => void this.#closeGuests()),
+      onAbort(foundation.closed, () => void this.#closeGuests()),
       listen(globalThis, "beforeunload", () => this.#expectUnload()),
       () => this.#cancelReturn?.(),
       listen(globalThis, "pagehide", () => this.#hidePage(true)),

@@ -20,10 +20,11 @@ const IDLE_MS = 2_000;
 /** The shares of the user's rate limit. Edits use the other half. */
 const RATE_SHARES = { reads: 0.2, writes: 0.2, watches: 0.1 };
 /**
- * For how long a share can be saved up, so that a screen of pictures need not wait. Together, the
- * bursts stay below the two seconds' worth of requests that a server serves or delays.
+ * For how long a share can be saved up, so that neither a screen of pictures nor the heartbeats of
+ * many spaces wait. Together, the bursts stay below the two seconds' worth of requests that a
+ * server serves or delays.
  */
-const BURSTS_MS = { reads: 6_000, writes: 3_000 };
+const BURSTS_MS = { reads: 6_000, writes: 6_000, both: 4_500 };
 
 /**
  * Its states:
@@ -52,9 +53,11 @@ export class ChannelMachine {
         for (const queue of this.#queues) queue.faulted(failure);
       },
     });
-    this.#reads = this.#newQueue(new RateShare(this.#core, RATE_SHARES.reads, BURSTS_MS.reads));
-    this.#writes = this.#newQueue(new RateShare(this.#core, RATE_SHARES.writes, BURSTS_MS.writes));
-    this.#watchRate = new RateShare(this.#core, RATE_SHARES.watches);
+    const { reads, writes, watches } = RATE_SHARES;
+    const both = new RateShare(this.#core, reads + writes, BURSTS_MS.both);
+    this.#reads = this.#newQueue(new RateShare(this.#core, reads, BURSTS_MS.reads, both));
+    this.#writes = this.#newQueue(new RateShare(this.#core, writes, BURSTS_MS.writes, both));
+    this.#watchRate = new RateShare(this.#core, watches);
   }
 
   step(now: Now, input: ChannelInput): ChannelEffects {

@@ -10,21 +10,24 @@ export class RateShare {
   readonly #core: Core;
   readonly #share: number;
   readonly #burstMs: number;
+  readonly #whole: RateShare | undefined;
   #paidAtMs = -Infinity;
 
   /**
    * @param share from 0 to 1
    * @param burstMs for how long an unused share can be saved up
+   * @param whole a larger share, for which the requests count too
    */
-  constructor(core: Core, share: number, burstMs: number = 1_000) {
+  constructor(core: Core, share: number, burstMs: number = 1_000, whole?: RateShare) {
     this.#core = core;
     this.#share = share;
     this.#burstMs = burstMs;
+    this.#whole = whole;
   }
 
   /** Whether the next request may be sent. If not, the machine is woken then. */
   get isDue(): boolean {
-    return this.#core.isDue(this.#paidAtMs);
+    return this.#core.isDue(this.#paidAtMs) && (this.#whole?.isDue ?? true);
   }
 
   /** How many keys one write should have at most. */
@@ -42,6 +45,7 @@ export class RateShare {
   spend(connection: Connection, requests: number): void {
     const costMs = (1_000 * requests) / this.#perSecond(connection);
     this.#paidAtMs = Math.max(this.#paidAtMs, this.#core.nowMs - this.#burstMs) + costMs;
+    this.#whole?.spend(connection, requests);
   }
 
   #perSecond({ hello }: Connection): number {
