@@ -141,7 +141,8 @@ export class Session {
     const waitMs = access.limits.waitMs(user);
     const isTooLate = waitMs > 0 && "timeoutMs" in request && waitMs >= request.timeoutMs;
     if (isTooLate || waitMs > DELAY_MS_MAX) return this.overload(request);
-    access.limits.requested(user, costOf(request));
+    if (isPush(request)) access.limits.pushed(user, costOf(request));
+    else access.limits.requested(user, costOf(request));
     const denial = this.denial(request);
     // Clients use status requests as pings. A denial serves that purpose too, so it is not logged.
     const isPing = request.type === "status" && denial !== undefined;
@@ -325,4 +326,9 @@ export class Session {
 function costOf(request: ClientRequest): number {
   const keys = 1 + ("others" in request ? (request.others?.length ?? 0) : 0);
   return isWrite(request) && !request.returnVersions ? costOfWrite(keys, KEYS_PER_REQUEST) : keys;
+}
+
+/** Whether a request has the form of a device's push (SPEC.md D-3). */
+function isPush(request: ClientRequest): boolean {
+  return isWrite(request) && request.writer?.handled !== undefined && !request.returnVersions;
 }

@@ -1,4 +1,5 @@
 /** Each user's connections and request rate at this server, summed over all connections. */
+import { costFromSavings, SAVED_MS_MAX } from "@vclock/protocol/internal";
 import { ByUser } from "./by-user.js";
 import { RequestCounts } from "./request-counts.js";
 import type { User } from "./user.js";
@@ -15,6 +16,8 @@ interface Usage {
    * rate.
    */
   paidMs: number;
+  /** How much of its rate the user had saved up for pushes at `paidMs`. */
+  savedMs: number;
 }
 
 export class UserLimits {
@@ -22,7 +25,11 @@ export class UserLimits {
   readonly #now: () => number;
   /** By name: a user keeps its usage when the access file changes. */
   readonly #usages = new ByUser<Usage>(
-    (each) => each.connections === 0 && each.waiting === 0 && each.paidMs <= this.#now(),
+    (each) =>
+      each.connections === 0 &&
+      each.waiting === 0 &&
+      each.paidMs <= this.#now() &&
+      this.#savedMs(each) === SAVED_MS_MAX,
   );
 
   /** @param now in milliseconds */
@@ -74,7 +81,26 @@ export class UserLimits {
     this.requests.add(name, count);
     if (requestsPerSecond === undefined) return;
     const usage = this.#usageOf(name);
+    usage.savedMs = this.#savedMs(usage);
     usage.paidMs = Math.max(usage.paidMs, this.#now()) + (count * 1_000) / requestsPerSecond;
+  }
+
+  /** Counts the push of a device. The user's savings pay for a part of its cost. */
+  pushed(user: User, cost: number): void {
+    const { name, requestsPerSecond } = user;
+    this.requested(user, cost);
+    if (requestsPerSecond === undefined) return;
+    const refund = costFromSavings(cost, this.savedBy(user), requestsPerSecond);
+    const refundMs = (refund * 1_000) / requestsPerSecond;
+    const usage = this.#usageOf(name);
+    usage.savedMs = Math.max(0, usage.savedMs - refundMs);
+    usage.paidMs -= refundMs;
+  }
+
+  /** How many requests the user has saved up for pushes. */
+  savedBy({ name, requestsPerSecond = 0 }: User): number {
+    const saved = (this.#savedMs(this.#usageOf(name)) * requestsPerSecond) / 1_000;
+    return Math.min(Math.floor(saved), Number.MAX_SAFE_INTEGER);
   }
 
   /** Returns how long the user has to wait before its next request: 0 if it need not. */
@@ -85,10 +111,16 @@ export class UserLimits {
     return Math.max(0, Math.floor(aheadMs + 1_000 / requestsPerSecond - BURST_MS));
   }
 
+  #savedMs({ savedMs, paidMs }: Usage): number {
+    return Math.min(savedMs + Math.max(0, this.#now() - paidMs), SAVED_MS_MAX);
+  }
+
   #usageOf(name: string): Usage {
     let usage = this.#usages.get(name);
-    if (usage === undefined)
-      this.#usages.set(name, (usage = { connections: 0, waiting: 0, paidMs: 0 }));
+    if (usage === undefined) {
+      usage = { connections: 0, waiting: 0, paidMs: 0, savedMs: SAVED_MS_MAX };
+      this.#usages.set(name, usage);
+    }
     return usage;
   }
 }

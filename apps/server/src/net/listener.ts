@@ -172,6 +172,7 @@ export class Listener {
     const terms = rate !== undefined && {
       requestsPerSecond: Math.ceil(rate),
       keysPerRequest: KEYS_PER_REQUEST,
+      savedRequests: access.limits.savedBy(user),
     };
     const ofUser = lists && user !== UNRESTRICTED && { user: user.name, ...terms };
     const patterns = lists ? parts?.patterns : undefined;

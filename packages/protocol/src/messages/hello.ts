@@ -34,6 +34,8 @@ export interface ServerHello {
   readonly requestsPerSecond?: number | undefined;
   /** With a rate limit: how many keys of a write count as one request. Absent: each key counts. */
   readonly keysPerRequest?: number | undefined;
+  /** With a rate limit: how many requests the user has saved up for pushes (SPEC.md D-3). */
+  readonly savedRequests?: number | undefined;
   /** The names of the features that the sender understands. Only after credentials of version 4. */
   readonly capabilities?: readonly string[] | undefined;
 }

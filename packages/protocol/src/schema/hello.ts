@@ -34,6 +34,7 @@ const ofServers = {
   user: name,
   requestsPerSecond: count,
   keysPerRequest: count,
+  savedRequests: count,
 };
 
 type PlainHello = Omit<

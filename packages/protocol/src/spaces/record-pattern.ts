@@ -50,7 +50,9 @@ export function matchesPattern(pattern: RecordPattern, key: string): boolean {
   return recordIdOf(parent + pattern.path, key) !== undefined || hasPath(key, DELETED);
 }
 
-/** For the `pattern` of a request. All keys pass one in a syntax that this release does not know. */
+/**
+ * For the `pattern` of a request. All keys pass one in a syntax that this release does not know.
+ */
 export function patternFilter(text: string | undefined): (key: string) => boolean {
   const pattern = text === undefined ? undefined : parseRecordPattern(text);
   return (key) => pattern === undefined || matchesPattern(pattern, key);

@@ -22,13 +22,9 @@ import { Backoff, type Core } from "../network/core.js";
 import { type Connector, SIGNED_OUT } from "../network/connector.js";
 import { encodeRequest } from "../network/frames.js";
 import type { Puller } from "./puller.js";
-import { RateShare } from "./rate-share.js";
+import { PushRate } from "./push-rate.js";
 import { type Transmission, type Transmitted, Transmitter } from "./transmitter.js";
 
-/** A device uses this share of its user's rate limit. The other devices need the rest. */
-const RATE_SHARE = 0.5;
-/** The pulls that a push causes also count against the rate limit. */
-const PULLS_PER_PUSH = 2;
 /**
  * Servers forget pieces after this time (R-21). The push is then encoded again, because its ages
  * and TTLs count from that moment.
@@ -70,7 +66,7 @@ export class Pusher {
   readonly #puller: Puller;
   readonly #backoff: Backoff;
   readonly #transmitter: Transmitter<WriteReply>;
-  readonly #rate: RateShare;
+  readonly #rate: PushRate;
   #isBusy = false;
   /** The long push of which a server may have some pieces. */
   #upload: Sent | undefined;
@@ -96,7 +92,7 @@ export class Pusher {
     this.#puller = puller;
     this.#backoff = new Backoff(core);
     this.#transmitter = new Transmitter(core, connector);
-    this.#rate = new RateShare(core, RATE_SHARE);
+    this.#rate = new PushRate(core);
   }
 
   retry(): void {
@@ -180,8 +176,7 @@ export class Pusher {
         this.#isBusy = false;
         if (round !== undefined) this.#continueRound(round, sent);
         if (sent === undefined || this.#connector.ready !== connection) return;
-        this.#rate.spendOnWrite(connection, 1 + (sent.push.others?.length ?? 0));
-        this.#rate.spend(connection, PULLS_PER_PUSH);
+        this.#rate.spend(connection, 1 + (sent.push.others?.length ?? 0));
         this.#send(connection, sent);
       },
     );

@@ -3,9 +3,6 @@ import { costOfWrite } from "@vclock/protocol/internal";
 import type { Connection } from "../network/connection.js";
 import type { Core } from "../network/core.js";
 
-/** A server handles a write in one go, and other users wait meanwhile. So a share is divided. */
-const WRITES_PER_SECOND = 3;
-
 export class RateShare {
   readonly #core: Core;
   readonly #share: number;
@@ -30,12 +27,9 @@ export class RateShare {
     return this.#core.isDue(this.#paidAtMs) && (this.#whole?.isDue ?? true);
   }
 
-  /** How many keys one write should have at most. */
-  keysMax(connection: Connection): number {
-    const { keysPerRequest } = connection.hello;
-    const perSecond = this.#perSecond(connection);
-    if (keysPerRequest === undefined) return perSecond;
-    return keysPerRequest * Math.max(1, Math.floor(perSecond / WRITES_PER_SECOND));
+  /** For how long the share has gone unused, beyond what it keeps for a burst. */
+  get unusedMs(): number {
+    return Math.max(0, this.#core.nowMs - this.#burstMs - this.#paidAtMs);
   }
 
   spendOnWrite(connection: Connection, keys: number): void {
@@ -43,12 +37,12 @@ export class RateShare {
   }
 
   spend(connection: Connection, requests: number): void {
-    const costMs = (1_000 * requests) / this.#perSecond(connection);
+    const costMs = (1_000 * requests) / this.perSecond(connection);
     this.#paidAtMs = Math.max(this.#paidAtMs, this.#core.nowMs - this.#burstMs) + costMs;
     this.#whole?.spend(connection, requests);
   }
 
-  #perSecond({ hello }: Connection): number {
+  perSecond({ hello }: Connection): number {
     return this.#share * (hello.requestsPerSecond ?? Infinity);
   }
 }
