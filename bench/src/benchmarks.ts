@@ -9,7 +9,6 @@ import { growth } from "./benchmarks/growth.js";
 import { increments } from "./benchmarks/increments.js";
 import { largeStore } from "./benchmarks/large-store.js";
 import { network } from "./benchmarks/network.js";
-import { presence } from "./benchmarks/presence.js";
 import { records } from "./benchmarks/records.js";
 import { removals } from "./benchmarks/removals.js";
 import { restart } from "./benchmarks/restart.js";
@@ -35,7 +34,6 @@ export const BENCHMARKS: readonly Benchmark[] = [
   sites,
   spaces,
   removals,
-  presence,
   devices,
   workers,
   network,

@@ -34,7 +34,7 @@ interface Compared extends Case {
 export const devices: Benchmark = {
   name: "devices",
   title: "A server with many devices",
-  method: `One server. Each device and each SDK client is an end user with a JWT, and has a WebSocket. An edit ends when a pull has brought it back. An idle device follows ${KEYS_PER_USER} keys of its own. A device that edits alone runs \`@vclock/local\`; the others make the same requests, but keep no copy. A ratio divides by the nearest row above that has none. A restart counts from the signal that stops the server until every device has compared its copy.`,
+  method: `One server. Each device and each SDK client is an end user with a JWT, and has a WebSocket. An edit ends when a pull has brought it back. An idle device follows ${KEYS_PER_USER} keys of its own. A device that edits alone runs \`@vclock/local\`; the others make the same requests, but keep no copy. A ratio divides by the nearest row above that has none.`,
   run: async (run) => {
     const { workspace, settings, progress } = run;
     const sizes = settings.quick ? QUICK : FULL;
@@ -53,16 +53,9 @@ export const devices: Benchmark = {
       ];
       const measured = await measureInRounds(run, cases, 3);
       const idle = await measureIdle(run, crowded);
-      const restarts = await measureRestarts(run, crowded, crowd, count);
       const rows = [
         [`${figure(count)} idle devices`, "% of a core", medianOf(idle), undefined],
         ...measured.map((row) => rowOf(row, measured)),
-        [
-          `restart with ${figure(count)} devices`,
-          "s until all are back",
-          medianOf(restarts),
-          undefined,
-        ],
       ];
       return { head: ["case", "unit", "figure", "ratio"], rows, notes: disturbances(measured) };
     } finally {
@@ -125,30 +118,6 @@ async function measureIdle({ settings, progress }: Run, { cluster }: App): Promi
     await delay(roundMs);
     const { serversCpuMs } = end();
     rounds.push(serversCpuMs && (100 * serversCpuMs) / roundMs);
-  }
-  return rounds;
-}
-
-/** The seconds until all devices are back. */
-async function measureRestarts(
-  { settings, workspace, progress }: Run,
-  { cluster }: App,
-  crowd: Crowd,
-  count: number,
-): Promise<Rounds> {
-  const rounds = [];
-  for (let left = settings.repetitions ?? (settings.quick ? 1 : 2); left > 0; left--) {
-    progress(`restart ${rounds.length + 1}`);
-    const beganMs = performance.now();
-    await cluster.stop();
-    crowd.isRefused = true;
-    await workspace.until("the end of all connections", async () => crowd.online === 0);
-    await cluster.startServer(0);
-    crowd.isRefused = false;
-    // On a slow machine, this can take longer than one wait allows.
-    for (let back = 0; back < count; back = crowd.online)
-      await workspace.until("the return of the next device", async () => crowd.online > back);
-    rounds.push((performance.now() - beganMs) / 1_000);
   }
   return rounds;
 }

@@ -8,7 +8,6 @@ import { fieldKey, headKey } from "@vclock/protocol/internal";
 import { type Client, connect, type KeyUpdate } from "@vclock/sdk";
 import { LOOPBACK } from "@vclock/toolkit/ports";
 import type { Run } from "../benchmark.js";
-import type { SignIn } from "../devices/members.js";
 import { figure } from "../results/table.js";
 import { type EndUsers, endUsers } from "../systems/end-users.js";
 import { TIMEOUT_MS } from "../systems/system.js";
@@ -58,7 +57,7 @@ export class TaskServer {
   }
 
   /** What a device of this user needs. */
-  signInOf(subject: string): SignIn {
+  signInOf(subject: string): { readonly servers: string; readonly token: string } {
     const { cluster, users } = this.#parts;
     return { servers: `ws://${cluster.httpAddresses[0]}`, token: users.tokenOf(ISSUER, subject) };
   }
