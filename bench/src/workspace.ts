@@ -61,6 +61,9 @@ export class Workspace {
     }
   }
 
+  /** Ends the benchmark with the error of work that runs in the background. */
+  readonly fail = (error: unknown): void => this.#end.abort(error);
+
   /** Makes an empty folder, and returns its path. */
   folder(name: string): Promise<string> {
     return mkdtemp(join(this.directory, `${name}-`));
@@ -78,20 +81,25 @@ export class Workspace {
       env: { PATH, ...env },
     });
     this.#processes.add(started);
-    started.failure().catch((error: unknown) => this.#end.abort(error));
+    started.failure().catch(this.fail);
     return started;
   }
 
   /**
    * Polls until `isDone` says yes. An error counts as no.
    *
-   * @throws an error that names `what` after a minute
+   * @throws an error that names `what` after `withinMs`, by default a minute
    */
-  async until(what: string, isDone: () => Promise<boolean>): Promise<void> {
-    const deadlineMs = performance.now() + READY_MS;
+  async until(
+    what: string,
+    isDone: () => Promise<boolean>,
+    withinMs: number = READY_MS,
+  ): Promise<void> {
+    const deadlineMs = performance.now() + withinMs;
     while (!(await isDone().catch(() => false))) {
       this.#end.signal.throwIfAborted();
-      if (performance.now() > deadlineMs) throw new Error(`${what}: not within a minute`);
+      if (performance.now() > deadlineMs)
+        throw new Error(`${what}: not within ${withinMs / 1_000} s`);
       await delay(POLL_MS);
     }
   }

@@ -1,7 +1,7 @@
 import { setTimeout as delay } from "node:timers/promises";
 import type { Benchmark, Run } from "../benchmark.js";
+import { Crowd, WAIT_MS } from "../crowd/crowd.js";
 import { App, KEYS_PER_USER, PERMISSIONS } from "../devices/app.js";
-import { Crowd, WAIT_MS } from "../devices/crowd.js";
 import { yjsAudience } from "../devices/yjs.js";
 import {
   type Case,
@@ -43,7 +43,7 @@ export const devices: Benchmark = {
     const start = (): Promise<App> => App.start(workspace, users, count + 2 * sizes.audience + 100);
     const empty = await start();
     const crowded = await start();
-    const crowd = new Crowd(crowded.url);
+    const crowd = new Crowd(workspace);
     try {
       progress(`connecting ${figure(count)} devices`);
       await crowded.addIdle(crowd, count);
@@ -59,7 +59,7 @@ export const devices: Benchmark = {
       ];
       return { head: ["case", "unit", "figure", "ratio"], rows, notes: disturbances(measured) };
     } finally {
-      crowd.close();
+      crowd.disconnect();
     }
   },
 };

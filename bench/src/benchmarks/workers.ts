@@ -1,7 +1,7 @@
 import { setTimeout as delay } from "node:timers/promises";
 import type { Benchmark, Run } from "../benchmark.js";
 import { wantedCases } from "../command-line.js";
-import { WAIT_MS } from "../devices/crowd.js";
+import { WAIT_MS } from "../crowd/crowd.js";
 import { PATTERNS, PERMISSIONS, TEAM_SIZE, Teams } from "../devices/teams.js";
 import { type Cost, countCost, usageOf } from "../load/usage.js";
 import { ratio } from "../results/ratio.js";
@@ -79,10 +79,10 @@ async function measure(run: Run, log: NatsServers, count: number): Promise<Measu
   const options = { accessFile: users.accessFile, limits: { clientsMax: devices + 100 } };
   const site = await startSite(workspace, log.servers, count, { patterns: PATTERNS, options });
   const pids = [...log.processes.map(({ pid = 0 }) => pid), ...site.pids];
-  const teams = new Teams(site, users);
+  const teams = new Teams(workspace, site, users);
   try {
     progress(`site of ${count}: connecting ${figure(devices)} devices`);
-    await teams.start(workspace, devices);
+    await teams.start(devices);
 
     progress(`site of ${count}: idle devices`);
     teams.roundMs = sizes.shortRoundMs;

@@ -1,14 +1,14 @@
 /** The server of an app, and the ways in which its users reach it. */
 import { type Local, memoryStorage, openLocal } from "@vclock/local";
 import { connect } from "@vclock/sdk";
-import { freePorts } from "@vclock/toolkit/ports";
+import type { SignIn } from "../crowd/connector.js";
+import { Crowd } from "../crowd/crowd.js";
 import type { Connect } from "../load/client.js";
 import { STANDARD_LOAD } from "../load/workload.js";
 import type { EndUsers } from "../systems/end-users.js";
 import { TIMEOUT_MS } from "../systems/system.js";
 import { Cluster } from "../systems/vclock.js";
 import type { Workspace } from "../workspace.js";
-import { Crowd } from "./crowd.js";
 
 /** The space of an author and the audience. */
 const SHARED = "spaces/{app:author/shared}/";
@@ -20,8 +20,7 @@ export const PERMISSIONS = {
 };
 export const KEYS_PER_USER = 10;
 
-/** How many devices sync for the first time at once. */
-export const OPENED_AT_ONCE = 100;
+const GROUP_SIZE = 100;
 
 export class App {
   readonly cluster: Cluster;
@@ -35,9 +34,7 @@ export class App {
   }
 
   static async start(workspace: Workspace, users: EndUsers, clientsMax: number): Promise<App> {
-    // The port must be the same after a restart.
-    const [port = 0] = await freePorts(1);
-    const options = { accessFile: users.accessFile, admin: { port }, limits: { clientsMax } };
+    const options = { accessFile: users.accessFile, limits: { clientsMax } };
     const cluster = await Cluster.start(workspace, 1, { optionsOf: () => options });
     return new App(workspace, cluster, users);
   }
@@ -73,13 +70,13 @@ export class App {
   /** The same with a device that keeps no copy, and so is as fast as an SDK client. */
   readonly fastEditor: Connect = async (index) => {
     const prefix = `users/editor-${index}/`;
-    const crowd = new Crowd(this.url);
-    const device = crowd.add(this.#users.tokenOf("app", `editor-${index}`), prefix);
-    await this.#workspace.until("the first sync", async () => crowd.online === 1);
+    const crowd = new Crowd(this.#workspace);
+    const device = crowd.add(this.#signIn(`editor-${index}`), [prefix]);
+    await crowd.connect();
     return {
       read: () => Promise.reject(new Error("this device keeps no copy")),
-      write: (key, value) => device.edit(prefix + key, value),
-      close: async () => crowd.close(),
+      write: (key, value) => device.edit({ prefix, updates: [[prefix + key, value]] }),
+      close: async () => crowd.disconnect(),
     };
   };
 
@@ -103,7 +100,7 @@ export class App {
       });
       await owner.close();
       const author = await this.#open("author", SHARED);
-      const crowd = new Crowd(this.url);
+      const crowd = new Crowd(this.#workspace);
       const arrivals = new Arrivals(count);
       crowd.onChange = () => arrivals.add();
       await this.#gather(crowd, count, "reader", () => SHARED);
@@ -111,7 +108,7 @@ export class App {
         read: (key) => author.read(SHARED + key),
         write: (key, value) => Promise.all([arrivals.ofAll(), edit(author, SHARED + key, value)]),
         close: () => {
-          crowd.close();
+          crowd.disconnect();
           return author.close();
         },
       };
@@ -125,16 +122,15 @@ export class App {
     name: string,
     prefixOf: (user: string) => string,
   ): Promise<void> {
-    for (let added = 1; added <= count; added++) {
-      const user = `${name}-${added - 1}`;
-      crowd.add(this.#users.tokenOf("app", user), prefixOf(user));
-      if (added % OPENED_AT_ONCE === 0 || added === count)
-        await this.#workspace.until("the first sync", async () => crowd.online === added);
+    for (let at = 0; at < count; at++) {
+      const user = `${name}-${at}`;
+      crowd.add(this.#signIn(user), [prefixOf(user)]);
     }
+    await crowd.connect();
   }
 
-  #signIn(user: string): { servers: string; token: string } {
-    return { servers: this.url, token: this.#users.tokenOf("app", user) };
+  #signIn(user: string): SignIn {
+    return { servers: [this.url], token: this.#users.tokenOf("app", user) };
   }
 
   async #open(user: string, prefix: string): Promise<Local> {
@@ -182,8 +178,8 @@ export async function inGroups(
   count: number,
   act: (index: number) => Promise<void>,
 ): Promise<void> {
-  for (let first = 0; first < count; first += OPENED_AT_ONCE) {
-    const length = Math.min(OPENED_AT_ONCE, count - first);
+  for (let first = 0; first < count; first += GROUP_SIZE) {
+    const length = Math.min(GROUP_SIZE, count - first);
     await Promise.all(Array.from({ length }, (_, at) => act(first + at)));
   }
 }

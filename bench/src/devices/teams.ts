@@ -2,13 +2,14 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { addMembers } from "@vclock/local/spaces";
 import { connect } from "@vclock/sdk";
+import { Crowd, WAIT_MS } from "../crowd/crowd.js";
+import type { Device } from "../crowd/device.js";
 import { STANDARD_LOAD } from "../load/workload.js";
 import type { EndUsers } from "../systems/end-users.js";
 import { TIMEOUT_MS } from "../systems/system.js";
 import type { Cluster } from "../systems/vclock.js";
 import type { Workspace } from "../workspace.js";
-import { inGroups, KEYS_PER_USER, OPENED_AT_ONCE } from "./app.js";
-import { Crowd, WAIT_MS } from "./crowd.js";
+import { inGroups, KEYS_PER_USER } from "./app.js";
 
 const OWN = ["users/{sub}/"];
 export const PERMISSIONS = {
@@ -32,29 +33,31 @@ function spaceOf(device: number): string {
 export class Teams {
   /** In this time, each idle device asks once. They are spread over it, as real ones are. */
   roundMs: number = WAIT_MS;
-  /** One for each worker. */
-  readonly #crowds: readonly Crowd[];
-  readonly #devices: ReturnType<Crowd["add"]>[] = [];
+  readonly #workspace: Workspace;
+  readonly #crowd: Crowd;
   #edits = 0;
 
   constructor(
+    workspace: Workspace,
     readonly site: Cluster,
     readonly users: EndUsers,
   ) {
-    this.#crowds = site.httpAddresses.map((address) => new Crowd(`ws://${address}`));
-    for (const crowd of this.#crowds) crowd.waitMs = ({ phase }) => this.#untilTurnMs(phase);
+    this.#workspace = workspace;
+    this.#crowd = new Crowd(workspace);
+    this.#crowd.waitMs = ({ phase }) => this.#untilTurnMs(phase);
   }
 
   /** Writes the data of so many users, and waits until their devices have it. */
-  async start(workspace: Workspace, count: number): Promise<void> {
+  async start(count: number): Promise<void> {
     await this.#fill(count);
+    const { httpAddresses } = this.site;
     for (let at = 0; at < count; at++) {
       // As behind a load balancer, which knows nothing of parts.
-      const crowd = this.#crowds[at % this.#crowds.length] as Crowd;
-      this.#devices.push(crowd.add(this.users.tokenOf("app", userOf(at)), homeOf(at), spaceOf(at)));
-      if ((at + 1) % OPENED_AT_ONCE === 0 || at + 1 === count)
-        await workspace.until("the first sync", async () => this.#online === at + 1);
+      const servers = [`ws://${httpAddresses[at % httpAddresses.length]}`];
+      const token = this.users.tokenOf("app", userOf(at));
+      this.#crowd.add({ servers, token }, [homeOf(at), spaceOf(at)]);
     }
+    await this.#crowd.connect();
   }
 
   /**
@@ -64,30 +67,31 @@ export class Teams {
   async edit(perSecond: number, forMs: number): Promise<number> {
     const startMs = performance.now();
     const count = Math.ceil((perSecond * forMs) / 1_000);
-    const failures: unknown[] = [];
-    const edits: Promise<unknown>[] = [];
+    const { devices, counts } = this.#crowd;
+    const { errors } = counts;
+    let synced = 0;
     for (let made = 0; made < count; made++) {
       await delay(startMs + (1_000 * made) / perSecond - performance.now());
-      const at = (STRIDE * this.#edits++) % this.#devices.length;
-      const edit = this.#devices[at]?.edit(`${spaceOf(at)}cards/{${at}}/title`, VALUE);
-      edits.push(Promise.resolve(edit).catch((error: unknown) => failures.push(error)));
+      const at = (STRIDE * this.#edits++) % devices.length;
+      const prefix = spaceOf(at);
+      const updates = [[`${prefix}cards/{${at}}/title`, VALUE]] as const;
+      void (devices[at] as Device).edit({ prefix, updates }).then(() => synced++);
     }
-    await Promise.all(edits);
-    if (failures.length > 0) throw failures[0];
+    await this.#workspace.until("the edits", async () => synced === count);
+    if (counts.errors > errors)
+      throw new Error(
+        "a device got an error, or lost its connection: the machine may be overloaded",
+      );
     return count;
   }
 
   close(): void {
-    for (const crowd of this.#crowds) crowd.close();
+    this.#crowd.disconnect();
   }
 
   #untilTurnMs(phase: number): number {
     const { roundMs } = this;
     return Math.ceil(roundMs - ((performance.now() + phase * roundMs) % roundMs));
-  }
-
-  get #online(): number {
-    return this.#crowds.reduce((sum, { online }) => sum + online, 0);
   }
 
   async #fill(count: number): Promise<void> {
