@@ -2,8 +2,10 @@
  * The table of benchmarks, in the order of RESULTS.md.
  */
 import type { Benchmark } from "./benchmark.js";
+import { accounts } from "./benchmarks/accounts.js";
 import { browser } from "./benchmarks/browser.js";
 import { catchUp } from "./benchmarks/catch-up.js";
+import { day } from "./benchmarks/day.js";
 import { devices } from "./benchmarks/devices.js";
 import { growth } from "./benchmarks/growth.js";
 import { increments } from "./benchmarks/increments.js";
@@ -34,6 +36,8 @@ export const BENCHMARKS: readonly Benchmark[] = [
   sites,
   spaces,
   removals,
+  day,
+  accounts,
   devices,
   workers,
   network,

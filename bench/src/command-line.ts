@@ -62,11 +62,11 @@ const FLAGS = {
   systems: option(text("NAMES"), "compare only these, such as vclock,etcd or vclock,yjs"),
   repetitions: option(COUNT, "repeat each measurement N times; figures are medians"),
   keys: option(COUNT, "keys in the store; of large-store, in the large ones"),
-  records: option(COUNT, "of storage and growth: how many; default: 100000 and 2000000"),
-  devices: option(COUNT, "of devices and workers: how many; default: 10000 and 1000"),
+  records: option(COUNT, "of storage, growth and day: how many; default: 100000, 2000000, 500000"),
+  devices: option(COUNT, "of day, accounts, devices and workers; default: 2000, 40, 10000, 1000"),
   cases: option(
     text("NAMES"),
-    "of network, year and workers: only these, such as first-sync,files",
+    "of day, network, year and workers: only these, such as first-sync,files",
   ),
   help: toggle("show this help"),
 };

@@ -5,6 +5,11 @@ export function median(values: readonly number[]): number {
   return ((sorted[Math.floor(middle)] ?? Number.NaN) + (sorted[Math.ceil(middle)] ?? 0)) / 2;
 }
 
+/** The least value that so many percent of all do not exceed. `undefined` without values. */
+export function percentile(values: readonly number[], percent: number): number | undefined {
+  return values.toSorted((a, b) => a - b)[Math.ceil((percent * values.length) / 100) - 1];
+}
+
 /** One figure, measured in each round. `undefined` where it could not be measured. */
 export type Rounds = readonly (number | undefined)[];
 

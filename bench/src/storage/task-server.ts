@@ -1,23 +1,16 @@
 /** One server on disk, which end users fill with tasks, and which `vc` backs up. */
-import { execFile } from "node:child_process";
 import { rm } from "node:fs/promises";
-import { createRequire } from "node:module";
-import { dirname, join } from "node:path";
-import { promisify } from "node:util";
+import { join } from "node:path";
 import { fieldKey, headKey } from "@vclock/protocol/internal";
 import { type Client, connect, type KeyUpdate } from "@vclock/sdk";
-import { LOOPBACK } from "@vclock/toolkit/ports";
 import type { Run } from "../benchmark.js";
 import { figure } from "../results/table.js";
 import { type EndUsers, endUsers } from "../systems/end-users.js";
 import { TIMEOUT_MS } from "../systems/system.js";
+import { backUp, vc } from "../systems/vc.js";
 import { Cluster } from "../systems/vclock.js";
 import { collectionOf, ISSUER, type Tasks, type Write } from "./tasks.js";
 
-const VC = join(
-  dirname(createRequire(import.meta.url).resolve("@vclock/cli/package.json")),
-  "bin/run.js",
-);
 const WRITES_IN_FLIGHT = 500;
 const WRITES_PER_REPORT = 50_000;
 
@@ -80,7 +73,7 @@ export class TaskServer {
     const { run, cluster, home } = this.#parts;
     run.progress(["vc backup", ...flags].join(" "));
     const folder = join(home, name);
-    await this.#vc("backup", folder, "--http-ports", portOf(cluster.httpAddresses), ...flags);
+    await backUp(cluster, home, folder, ...flags);
     return folder;
   }
 
@@ -93,9 +86,8 @@ export class TaskServer {
   }
 
   /** Resolves when the server serves. */
-  async startAgain(): Promise<void> {
-    await this.#parts.cluster.startServer(0);
-    await this.#parts.cluster.untilServing();
+  startAgain(): Promise<void> {
+    return this.#parts.cluster.startAll();
   }
 
   /** Stops the server, and deletes its data folder. */
@@ -105,15 +97,8 @@ export class TaskServer {
   }
 
   restore(backup: string): Promise<void> {
-    return this.#vc("restore", backup, "--data", this.#parts.home);
-  }
-
-  /** The user's own settings must not reach `vc`, nor `vc` the user's files. */
-  async #vc(...args: string[]): Promise<void> {
     const { cluster, home } = this.#parts;
-    const server = ["--hosts", LOOPBACK, "--ports", portOf(cluster.addresses)];
-    const options = { cwd: home, env: { HOME: home } };
-    await promisify(execFile)(process.execPath, [VC, ...args, ...server], options);
+    return vc(cluster, home, "restore", backup, "--data", home);
   }
 
   async #fill(): Promise<void> {
@@ -165,8 +150,4 @@ function headOf({ space, id }: Write): string {
 function fieldUpdatesOf(write: Write): KeyUpdate[] {
   const head = headOf(write);
   return Object.entries(write.fields).map(([name, value]) => [fieldKey(head, name), value]);
-}
-
-function portOf([address = ""]: readonly string[]): string {
-  return address.slice(address.lastIndexOf(":") + 1);
 }

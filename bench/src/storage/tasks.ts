@@ -9,14 +9,14 @@ export const ISSUER = "app";
 export const MEMBERS_PER_SPACE = 3;
 export const TASKS_PER_SPACE = 1_000;
 /** The head, and six fields. */
-const KEYS_PER_TASK = 7;
+export const KEYS_PER_TASK = 7;
 
 const STATUSES = ["open", "started", "blocked", "closed"] as const;
 const FIRST_MS = Date.UTC(2026, 0, 1);
 const DAY_MS = 86_400_000;
 const YEAR_MS = 365 * DAY_MS;
 
-type Fields = Readonly<Record<string, string | number | boolean>>;
+export type Fields = Readonly<Record<string, string | number | boolean>>;
 
 export interface Space {
   readonly number: number;
@@ -129,7 +129,7 @@ export class Tasks {
   }
 }
 
-function fieldsOf(random: Random, createdMs: number): Fields {
+export function fieldsOf(random: Random, createdMs: number): Fields {
   return {
     title: wordsOf(random, 1 + random.below(4)),
     status: random.pick(STATUSES),
@@ -140,11 +140,11 @@ function fieldsOf(random: Random, createdMs: number): Fields {
   };
 }
 
-function uuidOf(random: Random): string {
+export function uuidOf(random: Random): string {
   return [8, 4, 4, 4, 12].map((length) => hexOf(random, length)).join("-");
 }
 
-function hexOf(random: Random, length: number): string {
+export function hexOf(random: Random, length: number): string {
   return Array.from({ length }, () => random.below(16).toString(16)).join("");
 }
 

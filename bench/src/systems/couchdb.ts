@@ -1,5 +1,5 @@
 /**
- * One server of CouchDB, for comparisons with PouchDB, which syncs with it.
+ * One server of CouchDB, which PouchDB syncs with.
  */
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -15,6 +15,9 @@ export interface CouchDb {
   /** Of an empty database that any client may read and write. */
   readonly url: string;
   readonly version: string;
+  readonly pid: number;
+  /** Makes another such database, and returns its URL. */
+  readonly createDatabase: (name: string) => Promise<string>;
 }
 
 /** CouchDB does not start without an administrator. */
@@ -29,15 +32,18 @@ export async function startCouchDb(workspace: Workspace): Promise<CouchDb> {
   const flags = join(directory, "vm.args");
   await writeFile(flags, "-kernel error_logger silent\n-sasl sasl_error_logger false\n-noinput\n");
   const env = { COUCHDB_INI_FILES: settings, COUCHDB_ARGS_FILE: flags };
-  workspace.start("couchdb", "couchdb", [], env);
+  const { pid = 0 } = workspace.start("couchdb", "couchdb", [], env);
   const url = `http://${LOOPBACK}:${port}/`;
   await workspace.until("the start of CouchDB", async () => (await fetch(`${url}_up`)).ok);
   const { version } = (await (await fetch(url)).json()) as { readonly version: string };
   const credentials = Buffer.from(`${ADMIN.name}:${ADMIN.password}`).toString("base64");
   const headers = { authorization: `Basic ${credentials}` };
-  const { status } = await fetch(`${url}bench`, { method: "PUT", headers });
-  if (status !== 201) throw new Error(`CouchDB did not create the database: status ${status}`);
-  return { url: `${url}bench`, version };
+  const createDatabase = async (name: string): Promise<string> => {
+    const { status } = await fetch(url + name, { method: "PUT", headers });
+    if (status !== 201) throw new Error(`CouchDB did not create the database: status ${status}`);
+    return url + name;
+  };
+  return { url: await createDatabase("bench"), version, pid, createDatabase };
 }
 
 function settingsOf(directory: string, port: number): string {

@@ -12,7 +12,7 @@ import { vclock } from "./vclock.js";
 
 export const SYSTEMS: readonly System[] = [vclock, etcd, redis, nats];
 /** Only some benchmarks compare with these. */
-const OTHERS = ["postgresql", "yjs", "tinybase", "pouchdb", "dexie"];
+const OTHERS = ["postgresql", "yjs", "tinybase", "pouchdb", "couchdb", "dexie"];
 
 export interface RunningWay extends Way {
   /** Process ids of the system's servers. */

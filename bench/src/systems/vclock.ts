@@ -89,7 +89,7 @@ export class Cluster {
     const members = ports.map((port, at) => ({ name: `s${at + 1}`, host: LOOPBACK, port }));
     const cluster = new Cluster(
       workspace,
-      members.map((member, at) => ({
+      Array.from(members, (member, at) => ({
         name: member.name,
         members,
         admin: { port: 0 },
@@ -99,13 +99,18 @@ export class Cluster {
       })),
       env,
     );
-    await Promise.all(members.map((_, at) => cluster.startServer(at)));
-    await cluster.untilServing();
+    await cluster.startAll();
     return cluster;
   }
 
   get pids(): number[] {
     return this.processes.map(({ pid = 0 }) => pid);
+  }
+
+  /** Starts all servers, and resolves when they serve. None may be running. */
+  async startAll(): Promise<void> {
+    await Promise.all(this.#options.map((_, at) => this.startServer(at)));
+    await this.untilServing();
   }
 
   /** Starts a server that was not started, or was stopped. Resolves when it listens. */
