@@ -49,7 +49,8 @@ export class SiteSafety extends SiteKnowledge implements SiteWatch {
     for (const { key, versions } of changes) this.checkSeen(by, key, versions, clock);
     if (!next.dominates(clock)) return;
     const held = inspect(worker.disk);
-    // The model also has deletes that found nothing. The follower's copy shows if others are missing.
+    // The model also has deletes that found nothing. The follower's copy shows if others are
+    // missing.
     if (held !== undefined) checkPrefixIndexes(worker.label, worker.disk, held, held.deletes);
     const keys = [...keysOf(sites.setup), LEASE].filter((key) => sites.serves(worker, key));
     checkCopy(model, keys, follower, by, clock, EPOCH_MS + sites.nowMs);

@@ -27,15 +27,22 @@ interface Draft {
   isChanged: boolean;
 }
 
+interface ReadPack {
+  readonly group: Uint8Array;
+  members: Member[] | undefined;
+  isRepeated: boolean;
+}
+
 /** All methods throw `StoreDamagedError` for a pack whose keys cannot be read. */
 export class Packs {
   readonly #pairs: Database;
   readonly #rows: Rows;
   /**
-   * By table, the pack that was read last in this turn of the event loop. A sync reads the keys of a
-   * record one after the other, so the second read decodes all of them.
+   * By table, the pack that was read last in this turn of the event loop. A sync reads the keys of
+   * a record one after the other, so a pack is decoded whole once it, or the one before it, is read
+   * twice.
    */
-  readonly #lastRead = new Map<number | undefined, { group: Uint8Array; members?: Member[] }>();
+  readonly #lastRead = new Map<number | undefined, ReadPack>();
 
   constructor(pairs: Database, packs: Rows) {
     this.#pairs = pairs;
@@ -45,11 +52,14 @@ export class Packs {
   find(key: Uint8Array): Member | undefined {
     const group = groupOf(key);
     if (group === undefined) return undefined;
-    const last = this.#lastRead.get(key[0]);
-    if (last === undefined || Buffer.compare(last.group, group) !== 0) {
+    let last = this.#lastRead.get(key[0]);
+    if (last !== undefined && Buffer.compare(last.group, group) === 0) last.isRepeated = true;
+    else {
       if (this.#lastRead.size === 0) queueMicrotask(this.forgetReads);
-      this.#lastRead.set(key[0], { group: copied(group, 0, group.length) });
-      return this.#membersOf(group, key)[0];
+      const isInRun = last?.isRepeated === true;
+      last = { group: copied(group, 0, group.length), members: undefined, isRepeated: false };
+      this.#lastRead.set(key[0], last);
+      if (!isInRun) return this.#membersOf(group, key)[0];
     }
     last.members ??= this.#membersOf(group);
     return last.members.find((member) => isSameInGroup(member.key, key, group));

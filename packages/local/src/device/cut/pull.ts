@@ -47,7 +47,9 @@ export class Pull {
   confirmed: VersionVector;
   /** Whether the pull has moved to a server that lacks a part of the session. */
   isMoved = false;
-  /** The prefixes in which the servers may have forgotten deletes that the pull has not received. */
+  /**
+   * The prefixes in which the servers may have forgotten deletes that the pull has not received.
+   */
   gaps: readonly string[] = [];
   /** Whether all replies have named the parts of merged values. */
   isExact = true;

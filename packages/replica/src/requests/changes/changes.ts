@@ -31,6 +31,14 @@ import { type Watch, Watches } from "./watches.js";
  */
 const NEAR_MAX = { answers: 2_048, cost: 4_000, bytes: 16 << 20 };
 const FAR_MAX = { answers: 64, cost: 1_000, bytes: 16 << 20 };
+/**
+ * A longer queue is a crowd that returns. Longer steps then let writes share their batches and
+ * replies.
+ */
+const CROWD = 32;
+const CROWD_MAX = { ...FAR_MAX, cost: 4_000 };
+/** Without a crowd, downloads sit out the two steps of a write: its batch, and its reply. */
+const YIELDS_MAX = 2;
 /** A device that has waited this long for its index gets a short page, and so does not time out. */
 const INDEX_WAIT_MS = 2_000;
 /**
@@ -41,9 +49,9 @@ const WAIT_GRAIN_MS = 1_000;
 const LONG_WAIT_MS = 20 * WAIT_GRAIN_MS;
 
 /**
- * The requests for changes. *Due* ones wait for a moment when no batch is in flight, *held* ones for
- * a prefix index, and *idle* ones for a change. One that has waited for a change keeps its place by
- * prefix until it is done.
+ * The requests for changes. *Due* ones wait for a moment when no batch is in flight, *held* ones
+ * for a prefix index, and *idle* ones for a change. One that has waited for a change keeps its
+ * place by prefix until it is done.
  */
 export class Changes {
   readonly #core: Core;
@@ -59,6 +67,7 @@ export class Changes {
   readonly #pins: Pins;
   readonly #shared = new SharedReplies();
   #count = 0;
+  #yieldsLeft = 0;
   /**
    * The keys in the answers of this step. Followers of one key get the same object, so that a
    * server can encode it once.
@@ -109,15 +118,17 @@ export class Changes {
 
   /** Answers requests. Called while no batch is in flight: the store shows the durable cut. */
   onStoreIdle(): void {
+    const { state } = this.#core;
+    const hasWrites = state.isChanged || state.durable.clock !== this.#watches.lookedAt;
     this.#wake();
     this.#storedDeletes.prune();
     for (const [waiting, index] of this.#held) {
-      if (this.#mayHold(waiting) && this.#core.state.indexes.isBuilding(index)) continue;
+      if (this.#mayHold(waiting) && state.indexes.isBuilding(index)) continue;
       this.#held.delete(waiting);
       this.#far.add(waiting);
     }
     if (this.#near.size > 0) this.#serve(this.#near, NEAR_MAX);
-    if (this.#far.size > 0) this.#serve(this.#far, FAR_MAX);
+    if (this.#far.size > 0) this.#serveFar(hasWrites);
   }
 
   /** The time to wait for a change is up. */
@@ -125,6 +136,13 @@ export class Changes {
     const next = this.#near.has(waiting) ? since : this.#watches.lookedAt;
     const { followed } = this.#watches.get(waiting) as Watch;
     this.#table.finish(waiting, this.#replyOf(followed, next, next));
+  }
+
+  #serveFar(hasWrites: boolean): void {
+    const isCrowd = this.#far.size > CROWD;
+    if (hasWrites && !isCrowd && this.#yieldsLeft-- > 0) return;
+    this.#serve(this.#far, isCrowd ? CROWD_MAX : FAR_MAX);
+    this.#yieldsLeft = this.#spent.cost >= FAR_MAX.cost / 2 ? YIELDS_MAX : 0;
   }
 
   #serve(queue: Set<WaitingRequest>, max: typeof NEAR_MAX): void {

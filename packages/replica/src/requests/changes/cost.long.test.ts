@@ -97,7 +97,7 @@ it("an update is read once, and all that wait for it get the same objects", () =
   expect(new Set(replies.map(({ next }) => next)).size).toBe(1);
 });
 
-it("a device gets long pages, and one step answers only one of those", () => {
+it("a device gets long pages, one step answers only one of those, and a write goes first", () => {
   const cluster = new Cluster(1);
   const { world } = cluster;
   write(cluster, names("p/", 4_100));
@@ -112,6 +112,9 @@ it("a device gets long pages, and one step answers only one of those", () => {
   world.step("s1", inputs);
   expect(answered()).toBe(1);
   expect(cluster.answered(100_000, "changesReply").changes).toHaveLength(4_000);
+  const writer = cluster.askUpdate("s1", "other", "v");
+  world.commit("s1");
+  expect([world.answer(writer)?.type, answered()]).toEqual(["writeReply", 1]);
   for (let step = 1; step < 10; step++) world.pass(1);
   expect(answered()).toBe(10);
 });

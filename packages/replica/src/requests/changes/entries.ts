@@ -30,7 +30,9 @@ export function sourceOf(operations: readonly Operation[], node: NodeId): Source
 /** Gives its entries a few at a time, and keeps no range of the store open in between. */
 export type Source = Iterable<readonly Entry[]>;
 
-/** How many entries a source reads at a time. It starts with a few, because most pages are short. */
+/**
+ * How many entries a source reads at a time. It starts with a few, because most pages are short.
+ */
 const STRETCH = { first: 8, max: 256 };
 
 /** @param read returns the next entries after a counter. Fewer than `take` are the last */
@@ -46,7 +48,9 @@ export function* inStretches(
   }
 }
 
-/** The entries of several sources in order, each counter once: from the first source that has it. */
+/**
+ * The entries of several sources in order, each counter once: from the first source that has it.
+ */
 export class MergedEntries {
   readonly #cursors: Cursor[];
   #after: number;

@@ -44,7 +44,9 @@ export interface PageParts {
 export class Page {
   /** Of the cut that it shows. */
   readonly clock: VersionVector;
-  /** The digest of the versions whose keys did not have to be read, and are not among the changes. */
+  /**
+   * The digest of the versions whose keys did not have to be read, and are not among the changes.
+   */
   digest = 0;
   /** By prefix, a clock that covers the deletes which it has left out. */
   readonly omitted: Map<string, VersionVector> = new Map();

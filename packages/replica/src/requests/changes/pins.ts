@@ -1,8 +1,8 @@
 /**
  * Lets a device compare its copy with the cut that it has pulled, while others go on writing.
  *
- * After a restart, Ann's phone pulls its changes, and then asks for digests. If Bob edits a record in
- * between, the page with its old version differs, and the phone lists thousands of keys. With a
+ * After a restart, Ann's phone pulls its changes, and then asks for digests. If Bob edits a record
+ * in between, the page with its old version differs, and the phone lists thousands of keys. With a
  * whole company returning, that slows the server, so that still more pages differ. So a complete
  * pull _pins_ its cut: the server keeps what later batches replace under the device's prefixes, and
  * gives it the digests of that cut. Without a pin, digests are of the present cut.

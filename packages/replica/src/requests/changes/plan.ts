@@ -81,7 +81,9 @@ export class Planner {
     };
   }
 
-  /** `undefined` if a prefix is neither indexed nor small, or a scan is cheaper than finding out. */
+  /**
+   * `undefined` if a prefix is neither indexed nor small, or a scan is cheaper than finding out.
+   */
   #withoutScan({ prefixes, receipts }: Followed, isNear: boolean): Plan | undefined {
     const { store, state, tuning } = this.#core;
     const heads: Head[] = [];

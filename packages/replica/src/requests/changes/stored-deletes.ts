@@ -1,9 +1,9 @@
 /**
  * Finds the remembered deletes of a prefix, for the time that its index does not reach back to.
  *
- * The store has them by dots. They pile up while a member is down, just as its devices come here and
- * find no index. So the first follower that passes a stretch of them sorts it by keys for the others.
- * A stretch stays complete, because the store gains no dot that its clock covers.
+ * The store has them by dots. They pile up while a member is down, just as its devices come here
+ * and find no index. So the first follower that passes a stretch of them sorts it by keys for the
+ * others. A stretch stays complete, because the store gains no dot that its clock covers.
  */
 import { type NodeId, VersionVector } from "@vclock/clock";
 import { hasPrefix } from "@vclock/protocol/internal";

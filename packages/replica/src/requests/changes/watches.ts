@@ -1,7 +1,7 @@
 /**
- * The requests that wait for a change, by their prefixes. Each batch's operations are read once, and
- * handed to the watches that they concern. So a watch costs only its own changes, even if a busy
- * server answers it several batches later.
+ * The requests that wait for a change, by their prefixes. Each batch's operations are read once,
+ * and handed to the watches that they concern. So a watch costs only its own changes, even if a
+ * busy server answers it several batches later.
  *
  * @see SPEC.md R-10
  */

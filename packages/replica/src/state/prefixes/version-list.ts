@@ -103,13 +103,10 @@ function changed(
   counters: readonly number[],
   changes: ListChanges,
 ): IndexedVersion[] {
-  const result: IndexedVersion[] = [];
-  let at = 0;
+  const result = versions.filter(({ counter }) => !changes.has(counter));
   for (const counter of counters) {
-    for (let old = versions[at]; old !== undefined && old.counter <= counter; old = versions[++at])
-      if (old.counter < counter) result.push(old);
     const hash = changes.get(counter);
     if (hash !== undefined) result.push({ counter, hash });
   }
-  return result.concat(versions.slice(at));
+  return result.sort((a, b) => a.counter - b.counter);
 }
