@@ -48,6 +48,6 @@ export async function watchFormats(
  * Two releases report no format. They are told apart by `gaps`, which 403efd15 reports and 727507a
  * does not.
  */
-function formatOf({ format, status }: WorkerDocument): number {
+export function formatOf({ format, status }: WorkerDocument): number {
   return format ?? (status.site?.gaps === undefined ? 1 : FORMATS.receipts);
 }

@@ -32,7 +32,7 @@ import { Router } from "./router.js";
 import { SiteClocks } from "./site-clocks.js";
 import { SnapshotSaver } from "./snapshot-saver.js";
 import { type SiteDocument, siteDocument } from "../telemetry/site-status.js";
-import { watchFormats } from "./worker-formats.js";
+import { formatOf, watchFormats } from "./worker-formats.js";
 import { shareUsage } from "./usage.js";
 import { Workers } from "./workers.js";
 import type { Admission } from "../clients/admission.js";
@@ -104,7 +104,16 @@ export class Worker implements Incarnation {
     const askOwn = this.#asking("part");
     const isServing = (): boolean => this.#replica.isServing;
     const post = site.requests;
-    const workers = new Workers({ name: settings.name, range, askOwn, post, isServing });
+    const hasStrictWorker = (): boolean =>
+      this.#rollCall.answers.some((each) => formatOf(each) === 1);
+    const workers = new Workers({
+      name: settings.name,
+      range,
+      askOwn,
+      post,
+      isServing,
+      hasStrictWorker,
+    });
     this.front = new Router({ ...edge.output, range, loop, workers, isServing });
     const everyMs = settings.site?.snapshotMs ?? SNAPSHOT_MS;
     const damaged = (error: Error): void => this.#failed(error);

@@ -34,6 +34,8 @@ export interface WorkersParts {
   readonly range: PartRange;
   /** Asks the replica of this worker. */
   readonly askOwn: AskOnce;
+  /** Whether a worker may be so old that it rejects the fields which it does not know. */
+  readonly hasStrictWorker?: () => boolean;
   readonly post: Post;
   /** Whether this worker has caught up. Until then, others answer for it, if there are any. */
   readonly isServing: () => boolean;
@@ -128,7 +130,7 @@ export class Workers {
 
   /** Asks a worker that has a part. @throws FailedRequest */
   async ask<R extends ClientRequest>(part: number, asked: Asked<R>): Promise<PartReply<R>> {
-    const { askOwn } = this.#parts;
+    const { askOwn, hasStrictWorker } = this.#parts;
     const { signal, at, user, storageBytes } = asked;
     const isOfDevice = asked.request.type === "changes" && asked.request.device !== undefined;
     let { untilMs } = asked;
@@ -137,11 +139,16 @@ export class Workers {
       const rest = withoutWaited(asked.request, nowMs - firstMs);
       const request = withTimeLeft(rest, Math.ceil(asked.untilMs - nowMs));
       if (this.#answers(part)) {
-        const from = isWrite(request) ? { user, storageBytes, bytes: 0 } : undefined;
+        // Versions and prefix indexes count against the limits of their user.
+        const from =
+          isWrite(request) || request.type === "changes"
+            ? { user, storageBytes, bytes: 0 }
+            : undefined;
         return successful(part, { ...this.range, reply: await askOwn(request, signal, at, from) });
       }
       try {
-        const response = await this.#send(part, request, asked);
+        const sent = hasStrictWorker?.() === true ? withoutHints(request) : request;
+        const response = await this.#send(part, sent, asked);
         this.#lasts.fill(response.last, response.first, response.last + 1);
         return successful(part, response);
       } catch (error) {
@@ -245,6 +252,12 @@ export class Workers {
     });
     return new FailedRequest(isSilent ? { ...reply, detail: "part-unavailable" } : reply);
   }
+}
+
+/** Removes the fields that only make a reply shorter. */
+function withoutHints(request: ClientRequest): ClientRequest {
+  if (request.type === "changes") return { ...request, pattern: undefined };
+  return request.type === "read" ? { ...request, keysOnly: undefined } : request;
 }
 
 /** A wait for changes that is repeated ends when the first would have. */

@@ -25,7 +25,7 @@ export class PendingBatch {
   identity: Identity;
   cutChanged = false;
   identityChanged = false;
-  /** Whether its clock passes deletes that this server has never seen. */
+  /** Whether its clock passes deletes that this server has never seen, or it takes some back. */
   skipsDeletes = false;
   readonly containers: Map<string, ChangedContainer> = new Map();
   readonly deletes: DeleteChanges = new DeleteChanges();

@@ -44,8 +44,10 @@ export function* containersWith(
     prefixRange(Table.containers, prefix, after),
   )) {
     const key = textOfKey(storeKey);
-    const container = unlessDamaged(record, decodeContainer) ?? salvage(store, key);
-    yield { key, container, rows: 1 + Math.floor((record?.length ?? 0) / ROW_BYTES) };
+    const container = unlessDamaged(record, decodeContainer);
+    // Salvaging reads the whole index, so a step may do it only once.
+    if (container === undefined) yield { key, container: salvage(store, key), rows: Infinity };
+    else yield { key, container, rows: 1 + Math.floor((record?.length ?? 0) / ROW_BYTES) };
   }
 }
 

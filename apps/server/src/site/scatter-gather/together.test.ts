@@ -84,6 +84,30 @@ it("a read asks this worker once for the keys of all its parts", async () => {
   expect(asked).toMatchObject([{ request: { key: "ka", others: read.others } }]);
 });
 
+it("a follower's own part gets its user, and an old worker no pattern", () => {
+  const users: unknown[] = [];
+  const sent: string[] = [];
+  const workers = new Workers({
+    name: "w1",
+    range: { count: PARTS, first: 0, last: 0 },
+    askOwn: (_request, _signal, _at, from) => new Promise(() => users.push(from?.user)),
+    post: { ask: (_part, bytes) => new Promise(() => sent.push(Buffer.from(bytes).toString())) },
+    isServing: () => true,
+    hasStrictWorker: () => true,
+  });
+  const terms = { id: 1, since: undefined, session: undefined, limit: 1, waitMs: 0, timeoutMs: 99 };
+  const request = {
+    type: "changes",
+    prefix: "p/",
+    pattern: "p/*/items/",
+    unmerged: false,
+  } as const;
+  for (const part of [0, 1])
+    void workers.ask(part, { ...asking({ ...request, ...terms }), user: "app:ann" });
+  expect(users).toEqual(["app:ann"]);
+  expect(sent).toEqual([expect.not.stringContaining("items")]);
+});
+
 it("a page of values is a part of their state at one clock", async () => {
   const property = fc.asyncProperty(run, async (any) => {
     const site = siteOf(any);

@@ -225,6 +225,7 @@ export function clearGivenUpInstall(core: Core, keysMax: number): boolean {
     for (const { dot, key, isDelete } of entries) {
       if (isDelete) {
         state.batch.deletes.set(dot, undefined);
+        state.batch.skipsDeletes = true;
         state.updateCut({ deletes: state.open.deletes - 1 });
       } else dropVersion(core, key, dot);
     }

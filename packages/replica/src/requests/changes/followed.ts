@@ -9,6 +9,7 @@ import {
   hasPrefix,
   isReceiptKey,
   isWithin,
+  parseRecordPattern,
   patternFilter,
   prefixesOf,
   receiptPrefix,
@@ -17,6 +18,7 @@ import {
 import { firstWhere } from "../../first-where.js";
 import type { Core } from "../../state/core.js";
 import type { Head } from "../../state/prefixes/head.js";
+import { isEndUser } from "../../state/prefixes/limits.js";
 import type { WaitingRequest } from "../waiting-request.js";
 
 type Floor = Pick<ChangesReply, "floor" | "gaps">;
@@ -32,13 +34,13 @@ export class Followed {
   readonly prefixes: readonly string[];
   /** The prefix of its receipts, if it is a device. */
   readonly receipts: readonly string[];
+  readonly user: string | undefined;
   readonly #core: Core;
-  readonly #user: string | undefined;
   readonly #matches: (key: string) => boolean;
 
   constructor(core: Core, { request, origin }: WaitingRequest) {
     this.#core = core;
-    this.#user = origin.user;
+    this.user = origin.user;
     this.request = request as ChangesRequest;
     const { device, pattern } = this.request;
     this.prefixes = outermost(prefixesOf(this.request));
@@ -54,7 +56,7 @@ export class Followed {
 
   /** Names a device. Another user cannot pose as it. */
   get device(): string {
-    return `${this.#user} ${this.request.device?.writer}`;
+    return `${this.user} ${this.request.device?.writer}`;
   }
 
   get wantsDigest(): boolean {
@@ -77,7 +79,11 @@ export class Followed {
   /** The index that keeps the deletes of one of the prefixes. */
   deletesOf(prefix: string): Head | undefined {
     const { indexes } = this.#core.state;
-    return indexes.find({ prefix, pattern: this.request.pattern }) ?? indexes.find({ prefix });
+    const { pattern, since } = this.request;
+    const plain = indexes.find({ prefix });
+    const narrow = pattern === undefined ? undefined : indexes.find({ prefix, pattern });
+    const reachesBack = (head?: Head): boolean => !!head && since?.dominates(head.horizon) === true;
+    return [narrow, plain].find(reachesBack) ?? narrow ?? plain;
   }
 
   /**
@@ -89,7 +95,12 @@ export class Followed {
     const { device, since, waitMs, pattern } = this.request;
     if (device !== undefined) {
       if (since !== undefined) this.indexVersions();
-    } else if (waitMs > 0 || pattern !== undefined) this.#index("deletes", pattern);
+    } else if (waitMs > 0 || pattern !== undefined) {
+      // Each pattern is one more copy of the deletes, even of keys that its user may not see.
+      const isOwnIndex =
+        pattern !== undefined && !isEndUser(this.user) && !!parseRecordPattern(pattern);
+      this.#index("deletes", isOwnIndex ? pattern : undefined);
+    }
   }
 
   indexVersions(): void {
@@ -120,8 +131,7 @@ export class Followed {
   #index(stage: "deletes" | "building", pattern: string | undefined): void {
     const { indexes, durable } = this.#core.state;
     for (const prefix of this.prefixes)
-      if (!isPresence(prefix))
-        indexes.follow({ prefix, pattern }, stage, this.#user, durable.clock);
+      if (!isPresence(prefix)) indexes.follow({ prefix, pattern }, stage, this.user, durable.clock);
   }
 }
 

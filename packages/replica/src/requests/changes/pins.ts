@@ -14,15 +14,17 @@ import { isReceiptKey } from "@vclock/protocol/internal";
 import { bytesOfValues, type Container } from "../../state/container.js";
 import type { Core } from "../../state/core.js";
 import type { PendingBatch } from "../../state/pending-batch.js";
+import { isEndUser } from "../../state/prefixes/limits.js";
 import type { Followed } from "./followed.js";
 import { PrefixSets } from "./prefix-sets.js";
 
+const END_USER_PINS_MAX = 16;
 const PIN_MS = 180_000;
 /** The memory of one pin, and of all. The oldest go first. */
 const PIN_BYTES_MAX = 2 << 20;
 const BYTES_MAX = 128 << 20;
 /** About what a key or a prefix takes beside its text and its values. */
-const ITEM_BYTES = 128;
+const ITEM_BYTES = 256;
 
 export interface Pin {
   readonly clock: VersionVector;
@@ -32,9 +34,8 @@ export interface Pin {
   readonly hasGap: boolean;
 }
 
-interface Kept extends Pin {
+interface Kept extends Pin, Pick<Followed, "user" | "device" | "prefixes"> {
   readonly replaced: Map<string, Container>;
-  readonly followed: Followed;
   readonly untilMs: number;
   bytes: number;
 }
@@ -44,6 +45,7 @@ export class Pins {
   /** From the oldest to the newest. */
   readonly #byDevice = new Map<string, Kept>();
   readonly #byPrefix = new PrefixSets<Kept>();
+  readonly #counts = new Map<string | undefined, number>();
   #bytes = 0;
 
   constructor(core: Core) {
@@ -54,19 +56,24 @@ export class Pins {
   add(followed: Followed, hasGap: boolean): void {
     const { state, nowMs } = this.#core;
     this.release(followed);
+    const { user, device, prefixes } = followed;
+    const count = this.#counts.get(user) ?? 0;
+    if (count >= END_USER_PINS_MAX && isEndUser(user)) return;
+    this.#counts.set(user, count + 1);
     const { clock } = state.durable;
     const pin: Kept = {
       clock,
       replaced: new Map(),
       hasGap,
-      followed,
+      user,
+      device,
+      prefixes,
       untilMs: nowMs + PIN_MS,
       bytes: 0,
     };
-    this.#byDevice.set(followed.device, pin);
-    this.#byPrefix.add(followed.prefixes, pin);
-    for (const prefix of [...followed.prefixes, ...followed.receipts])
-      this.#charge(pin, prefix.length);
+    this.#byDevice.set(device, pin);
+    this.#byPrefix.add(prefixes, pin);
+    for (const text of [device, ...prefixes]) this.#charge(pin, text.length);
     this.#awaitBatch();
   }
 
@@ -75,24 +82,27 @@ export class Pins {
     const pin = this.#byDevice.get(device);
     if (pin === undefined || request.wantsReceipts === true || request.waitMs > 0) return undefined;
     const { since = VersionVector.empty, session = since } = request;
-    const hasAll = prefixes.every((prefix) => pin.followed.prefixOf(prefix) !== undefined);
+    const hasAll = prefixes.every((prefix) => pin.prefixes.includes(prefix));
     return hasAll && pin.clock.dominates(since.merge(session)) ? pin : undefined;
   }
 
-  release({ device }: Followed): void {
+  release({ device }: Pick<Followed, "device">): void {
     const pin = this.#byDevice.get(device);
     if (pin === undefined) return;
     this.#byDevice.delete(device);
-    this.#byPrefix.delete(pin.followed.prefixes, pin);
+    this.#byPrefix.delete(pin.prefixes, pin);
     this.#bytes -= pin.bytes;
+    const left = (this.#counts.get(pin.user) ?? 0) - 1;
+    if (left > 0) this.#counts.set(pin.user, left);
+    else this.#counts.delete(pin.user);
   }
 
   /** Applies the limits. While any pin is left, no batch may pass unseen. */
   #awaitBatch(): void {
     const { state, nowMs } = this.#core;
-    for (const { untilMs, followed } of this.#byDevice.values()) {
-      if (untilMs > nowMs && this.#bytes <= BYTES_MAX) break;
-      this.release(followed);
+    for (const pin of this.#byDevice.values()) {
+      if (pin.untilMs > nowMs && this.#bytes <= BYTES_MAX) break;
+      this.release(pin);
     }
     if (this.#byDevice.size === 0) return;
     state.batch.onDurable(this.#durable);
@@ -113,7 +123,7 @@ export class Pins {
     if (pin.replaced.has(key) || !before.some(({ dot }) => pin.clock.covers(dot))) return;
     pin.replaced.set(key, before);
     this.#charge(pin, key.length + bytesOfValues(before));
-    if (pin.bytes > PIN_BYTES_MAX || this.#bytes > BYTES_MAX) this.release(pin.followed);
+    if (pin.bytes > PIN_BYTES_MAX || this.#bytes > BYTES_MAX) this.release(pin);
   }
 
   #charge(pin: Kept, bytes: number): void {

@@ -16,6 +16,11 @@ import { PrefixMap } from "./prefix-map.js";
 type Undo = Map<number, Head | undefined>;
 type ByPattern = Map<string | undefined, Head>;
 
+interface Share {
+  readonly indexes: number;
+  readonly deletes: number;
+}
+
 export class Catalog {
   /** The dropped indexes whose rows may still be on disk. */
   readonly dropped: Set<number> = new Set();
@@ -23,7 +28,7 @@ export class Catalog {
   readonly building: Set<number> = new Set();
   readonly #heads = new Map<number, Head>();
   #byPrefix = new PrefixMap<ByPattern>();
-  readonly #shares = new Map<string, number>();
+  readonly #shares = new Map<string, Share>();
   #deletes = 0;
   #open: Undo = new Map();
   #sealed: Undo = new Map();
@@ -83,9 +88,9 @@ export class Catalog {
     return headsIn(this.#byPrefix.within(prefix));
   }
 
-  /** How many indexes of this kind the owner has: with versions, or without. */
-  countLike(head: Pick<Head, "owner" | "stage">): number {
-    return this.#shares.get(shareOf(head)) ?? 0;
+  /** What the owner has of this kind of index: with versions, or without. */
+  shareOf(head: Pick<Head, "owner" | "stage">): Share {
+    return this.#shares.get(shareName(head)) ?? { indexes: 0, deletes: 0 };
   }
 
   add(head: Omit<Head, "id">): void {
@@ -178,13 +183,14 @@ export class Catalog {
 
   #count(head: Head, sign: 1 | -1): void {
     this.#deletes += sign * head.deletes;
-    const count = this.countLike(head) + sign;
-    if (count === 0) this.#shares.delete(shareOf(head));
-    else this.#shares.set(shareOf(head), count);
+    const before = this.shareOf(head);
+    const share = { indexes: before.indexes + sign, deletes: before.deletes + sign * head.deletes };
+    if (share.indexes === 0) this.#shares.delete(shareName(head));
+    else this.#shares.set(shareName(head), share);
   }
 }
 
-function shareOf({ owner = "", stage }: Pick<Head, "owner" | "stage">): string {
+function shareName({ owner = "", stage }: Pick<Head, "owner" | "stage">): string {
   return `${stage === "deletes" ? "deletes" : "versions"} ${owner}`;
 }
 

@@ -10,8 +10,8 @@ import type { Head, Scope } from "./head.js";
 export const DAY_MS: number = 24 * 60 * 60 * 1_000;
 export const KEPT_MS: number = 30 * DAY_MS;
 const UNUSED_MS = 90 * DAY_MS;
-/** While a limit is reached, an unused index makes room much sooner. */
-const CROWDED_UNUSED_MS = 2 * DAY_MS;
+/** Near a limit, an unused index makes room much sooner. */
+const CROWDED = { fullness: 0.9, unusedMs: 2 * DAY_MS };
 
 const INDEXES_MAX = 100_000;
 /** A service, or a server without an access file, has one user for all its devices. */
@@ -20,41 +20,58 @@ const USER_INDEXES_MAX = { endUser: 1_024, other: INDEXES_MAX / 2 };
 const USER_WATCHES_MAX = 64;
 /** A write changes every index around its key. */
 const DEPTH_MAX = 8;
+/** So one end user cannot use up the depth around the prefixes of others. */
+const END_USER_DEPTH_MAX = 2;
 
 const DELETES_MIN = 1_024;
 /** An index without versions does not know its size. It keeps this many times the minimum. */
 const UNSIZED_FACTOR = 64;
-/** Beyond this total, every index keeps only the minimum. */
+/** Beyond these totals, there is no minimum, so the stored data bounds the kept deletes. */
 const ALL_DELETES_MAX = 4_000_000;
+const END_USER_DELETES_MAX = 65_536;
 
 /** The sizes follow from these, so that a simulation with tight limits reaches every case. */
 export type IndexTuning = Pick<Tuning, "applyKeysMax" | "rememberedDeletesMax">;
 
-/** Whether there is room for another index of this owner and kind. */
-export function hasRoomFor(catalog: Catalog, head: Pick<Head, "owner" | "stage">): boolean {
-  const ofUser = USER_INDEXES_MAX[isMemberName(head.owner ?? "") ? "endUser" : "other"];
+/** Anyone may be able to sign up as one, so their limits are tighter. */
+export function isEndUser(user: string | undefined): boolean {
+  return user !== undefined && isMemberName(user);
+}
+
+/** How much of the room for indexes of this owner and kind is taken: 1 at the limit. */
+export function fullness(catalog: Catalog, head: Pick<Head, "owner" | "stage">): number {
+  const ofUser = USER_INDEXES_MAX[isEndUser(head.owner) ? "endUser" : "other"];
   const max = head.stage === "deletes" ? USER_WATCHES_MAX : ofUser;
-  return catalog.heads.size < INDEXES_MAX && catalog.countLike(head) < max;
+  return Math.max(catalog.heads.size / INDEXES_MAX, catalog.shareOf(head).indexes / max);
 }
 
 /** Whether too many indexes of shorter prefixes enclose this one. */
-export function isTooDeep(catalog: Catalog, { prefix, pattern }: Scope): boolean {
-  const encloses = (head: Head): boolean => head.pattern === pattern && head.prefix !== prefix;
-  return catalog.around(prefix).filter(encloses).length >= DEPTH_MAX;
+export function isTooDeep(
+  catalog: Catalog,
+  { prefix, pattern, owner }: Scope & Pick<Head, "owner">,
+): boolean {
+  const outer = catalog
+    .around(prefix)
+    .filter((each) => each.pattern === pattern && each.prefix !== prefix);
+  const own = isEndUser(owner) ? outer.filter((each) => each.owner === owner) : [];
+  return outer.length >= DEPTH_MAX || own.length >= END_USER_DEPTH_MAX;
 }
 
 export function isUnused(catalog: Catalog, head: Head, wallMs: number): boolean {
   const unusedMs = wallMs - head.usedAtMs;
-  return unusedMs > UNUSED_MS || (unusedMs > CROWDED_UNUSED_MS && !hasRoomFor(catalog, head));
+  return (
+    unusedMs > UNUSED_MS ||
+    (unusedMs > CROWDED.unusedMs && fullness(catalog, head) > CROWDED.fullness)
+  );
 }
 
 /** How many deletes an index keeps. With more, comparing the prefix costs about as much. */
 export function deletesMax(catalog: Catalog, head: Head, tuning: IndexTuning): number {
+  const quarter = Math.floor(head.versions / 4);
+  const isUserOver = catalog.shareOf(head).deletes > END_USER_DELETES_MAX && isEndUser(head.owner);
+  if (isUserOver || catalog.deletes > ALL_DELETES_MAX) return quarter;
   const min = Math.min(DELETES_MIN, tuning.rememberedDeletesMax);
-  if (catalog.deletes > ALL_DELETES_MAX) return min;
-  return head.stage === "complete"
-    ? Math.max(min, Math.floor(head.versions / 4))
-    : UNSIZED_FACTOR * min;
+  return head.stage === "complete" ? Math.max(min, quarter) : UNSIZED_FACTOR * min;
 }
 
 /** How many keys or rows one job of upkeep reads for one batch. Requests wait meanwhile. */

@@ -139,6 +139,17 @@ it("a backend gets no gap from a restart, or from the deletes of other collectio
   expect([backend.hasGap, backend.copy.size]).toEqual([false, 0]);
 });
 
+it("a backend that starts to name its pattern gets the deletes that were kept before", () => {
+  const cluster = new Cluster(1);
+  write(cluster, ["users/ann/items/{1}"]);
+  const backend = new Follower(cluster, "users/");
+  backend.catchUp("s1", WAIT);
+  remove(cluster, ["users/ann/items/{1}"]);
+  restart(cluster);
+  backend.catchUp("s1", { pattern: "users/*/items/" });
+  expect([backend.hasGap, backend.copy.size]).toEqual([false, 0]);
+});
+
 it("devices that are woken together do not share a floor", () => {
   const { cluster, world, device } = followed(1, { rememberedDeletesMax: 0 });
   write(cluster, ["r/0"]);
@@ -288,7 +299,38 @@ describe("limits", () => {
     follow("app:bob", []);
     expect(prefixesAt(cluster)).toHaveLength(1_025);
     passDays(cluster, 3);
-    expect(prefixesAt(cluster)).toEqual(["app:bob/"]);
+    expect(prefixesAt(cluster)).toHaveLength(Math.floor(0.9 * 1_024) + 1);
+    expect(prefixesAt(cluster)).toContain("app:bob/");
+  });
+
+  it("an end user can neither multiply the kept deletes, nor push out the index of others", () => {
+    const cluster = new Cluster(1);
+    const prefix = "public/catalogue/";
+    synced(cluster, prefix);
+    for (let length = prefix.length - 1; length >= 0; length--) {
+      const request = changesRequest({
+        prefix: prefix.slice(0, length),
+        pattern: `p/*/${length}/`,
+      });
+      cluster.world.request("s1", request, "app:eve");
+      cluster.world.settle();
+    }
+    expect(prefixesAt(cluster)).toEqual(["", "p", prefix]);
+  });
+
+  it("an end user pins 16 cuts", () => {
+    const { cluster, world } = followed();
+    const { clock } = cluster.status("s1");
+    const askAll = (more: object) =>
+      names("phone", 20).map((writer) => {
+        const request = changesRequest({ prefix: "p/", device: { writer, prefixes: [] }, ...more });
+        return cluster.answered(world.request("s1", request, "app:eve"), "changesReply");
+      });
+    askAll({ since: clock });
+    write(cluster, ["p/0"]);
+    expect(askAll({ wantsDigest: true }).filter((each) => each.clock.equals(clock))).toHaveLength(
+      16,
+    );
   });
 
   it("presence and receipts get none", () => {

@@ -24,7 +24,7 @@ import { addDeletes, covering } from "./kept-deletes.js";
 import {
   DAY_MS,
   deletesMax,
-  hasRoomFor,
+  fullness,
   type IndexTuning,
   isTooDeep,
   rowSize,
@@ -100,9 +100,9 @@ export class PrefixIndexes {
     const catalog = this.#catalog;
     const head = this.touch(scope);
     if (head !== undefined && (head.stage !== "deletes" || stage === "deletes")) return;
-    if (this.#mode !== "active" || !hasRoomFor(catalog, { owner, stage })) return;
+    if (this.#mode !== "active" || fullness(catalog, { owner, stage }) >= 1) return;
     if (head !== undefined) return catalog.update(head.id, { owner, stage });
-    if (isTooDeep(catalog, scope)) return;
+    if (isTooDeep(catalog, { ...scope, owner })) return;
     this.#deletedUntil ??= clock;
     const { prefix, pattern } = scope;
     const horizon = this.#deletedUntil.meet(clock);

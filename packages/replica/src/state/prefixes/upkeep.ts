@@ -51,7 +51,9 @@ export class Upkeep {
     this.#sweptAtMs = wallMs;
     const catalog = this.#catalog;
     const unused = [...catalog.heads.values()].filter((head) => isUnused(catalog, head, wallMs));
-    for (const { id } of unused) catalog.drop(id);
+    // The oldest go first, and may make enough room for the others.
+    for (const head of unused.sort((a, b) => a.usedAtMs - b.usedAtMs))
+      if (isUnused(catalog, head, wallMs)) catalog.drop(head.id);
     for (const id of catalog.heads.keys()) this.checkDeletes(id, wallMs);
   }
 
