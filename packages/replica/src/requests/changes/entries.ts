@@ -27,8 +27,13 @@ export function sourceOf(operations: readonly Operation[], node: NodeId): Source
   return [entries.sort((a, b) => a.counter - b.counter)];
 }
 
+export interface Stretch {
+  /** The entry is valid until a call with a greater counter. */
+  firstAfter(counter: number): Entry | undefined;
+}
+
 /** Gives its entries a few at a time, and keeps no range of the store open in between. */
-export type Source = Iterable<readonly Entry[]>;
+export type Source = Iterable<Stretch | readonly Entry[]>;
 
 /**
  * How many entries a source reads at a time. It starts with a few, because most pages are short.
@@ -87,24 +92,35 @@ export class MergedEntries {
   }
 }
 
-class Cursor {
-  readonly #source: Iterator<readonly Entry[], undefined>;
+class Cursor implements Stretch {
+  readonly #source: Iterator<Stretch | readonly Entry[], undefined>;
   /** `undefined` at the end. */
-  #entries: readonly Entry[] | undefined = [];
-  #at = 0;
+  #stretch: Stretch | undefined = new ListStretch([]);
 
   constructor(source: Source) {
     this.#source = source[Symbol.iterator]();
   }
 
   firstAfter(counter: number): Entry | undefined {
-    while (this.#entries !== undefined) {
-      for (; this.#at < this.#entries.length; this.#at++) {
-        const entry = this.#entries[this.#at] as Entry;
-        if (entry.counter > counter) return entry;
-      }
-      this.#entries = this.#source.next().value;
-      this.#at = 0;
+    while (this.#stretch !== undefined) {
+      const entry = this.#stretch.firstAfter(counter);
+      if (entry !== undefined) return entry;
+      const next = this.#source.next().value;
+      this.#stretch = next === undefined || "firstAfter" in next ? next : new ListStretch(next);
+    }
+    return undefined;
+  }
+}
+
+class ListStretch implements Stretch {
+  #at = 0;
+
+  constructor(private readonly entries: readonly Entry[]) {}
+
+  firstAfter(counter: number): Entry | undefined {
+    for (; this.#at < this.entries.length; this.#at++) {
+      const entry = this.entries[this.#at] as Entry;
+      if (entry.counter > counter) return entry;
     }
     return undefined;
   }

@@ -31,7 +31,9 @@ it("has the versions of a plain map, in rows that are neither long nor short", (
         for (const change of changes) model.set(...change);
       }
       const live = [...model].filter((each) => each[1] !== undefined).sort((a, b) => a[0] - b[0]);
-      const found = [...list.after(after)].flat().filter((each) => each.counter > after);
+      const found = [...list.after(after)]
+        .flatMap((row) => row.rest())
+        .filter((each) => each.counter > after);
       expect(found.map(Object.values)).toEqual(live.filter((each) => each[0] > after));
       expect(count).toBe(live.length);
       const sizes = [...disk.range(tableRange(Table.prefixVersions))].map(

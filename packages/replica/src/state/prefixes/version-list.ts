@@ -12,11 +12,11 @@ import { firstWhere } from "../../first-where.js";
 import type { Store } from "../../store.js";
 import { counterOfDotKey, rowKey, Table } from "../layout/keyspace.js";
 import type { Write } from "../raw-writes.js";
-import { decodeRow, encodeRow, type IndexedVersion } from "./version-row.js";
+import { decodeRow, encodeRow, IndexedVersion, RowReader } from "./version-row.js";
 
 const TAIL = Number.MAX_SAFE_INTEGER - 1;
 /** A reader takes this many rows from the store at a time. */
-const ROWS_AT_ONCE = 8;
+const ROWS = { first: 8, later: 16 };
 
 /** By counter: the hash of a version, or `undefined` to remove it. */
 export type ListChanges = Map<number, number | undefined>;
@@ -36,11 +36,11 @@ export class VersionList {
   ) {}
 
   /** The versions beyond a counter, row by row. The first row may also have earlier ones. */
-  *after(counter: number): Generator<IndexedVersion[], void> {
-    for (let from = counter + 1; from <= TAIL;) {
-      const rows = this.#rowsFrom(from, ROWS_AT_ONCE);
-      for (const { bytes } of rows) yield decodeRow(bytes);
-      from = (rows[ROWS_AT_ONCE - 1]?.bound ?? TAIL) + 1;
+  *after(counter: number): Generator<RowReader, void> {
+    for (let from = counter + 1, take = ROWS.first; from <= TAIL; take = ROWS.later) {
+      const rows = this.#rowsFrom(from, take);
+      for (const { bytes } of rows) yield new RowReader(bytes);
+      from = (rows[take - 1]?.bound ?? TAIL) + 1;
     }
   }
 
@@ -106,7 +106,7 @@ function changed(
   const result = versions.filter(({ counter }) => !changes.has(counter));
   for (const counter of counters) {
     const hash = changes.get(counter);
-    if (hash !== undefined) result.push({ counter, hash });
+    if (hash !== undefined) result.push(new IndexedVersion(counter, hash));
   }
   return result.sort((a, b) => a.counter - b.counter);
 }

@@ -8,10 +8,12 @@
 import { sharedBytes } from "../../bytes/shared-bytes.js";
 import { StoreDamagedError } from "../../errors.js";
 
-export interface IndexedVersion {
-  readonly counter: number;
-  /** What it adds to a digest (SPEC.md R-21), or {@link UNHASHED}. */
-  readonly hash: number;
+export class IndexedVersion {
+  /** @param hash what it adds to a digest (SPEC.md R-21), or {@link UNHASHED} */
+  constructor(
+    readonly counter: number,
+    readonly hash: number,
+  ) {}
 }
 
 /** The key must be read for a digest. That is also right if a hash happens to be 0. */
@@ -41,25 +43,61 @@ export function encodeRow(versions: readonly IndexedVersion[]): Uint8Array {
   return bytes.subarray(0, at);
 }
 
+/**
+ * Stands at one version of a row after the other. A restart has every device's versions read, so
+ * this makes no object for each.
+ */
+export class RowReader implements IndexedVersion {
+  counter = 0;
+  hash: number = UNHASHED;
+  readonly #bytes: Uint8Array;
+  readonly #view: DataView;
+  #at = 0;
+
+  /** @throws StoreDamagedError */
+  constructor(bytes: Uint8Array) {
+    let end = 0;
+    while (end < bytes.length) {
+      const isLong = (bytes[end] as number) >> 4 === 0;
+      end += VERSION_BYTES;
+      if (isLong) while ((bytes[end++] ?? 0) >= 0x80);
+    }
+    if (end !== bytes.length) throw new StoreDamagedError("a row of a prefix index is cut short");
+    this.#bytes = bytes;
+    this.#view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
+  }
+
+  /** Moves on to the first version beyond a counter, if the row has one. */
+  firstAfter(counter: number): this | undefined {
+    while (this.counter <= counter) {
+      if (this.#at === this.#bytes.length) return undefined;
+      const first = this.#view.getUint32(this.#at);
+      this.hash = ((first >>> 8) & 0xf_ffff) * TWO_TO_32 + this.#view.getUint32(this.#at + 3);
+      this.#at += VERSION_BYTES;
+      this.counter += first >>> 28 || this.#readVarint();
+    }
+    return this;
+  }
+
+  /** The versions beyond the one that it stands at. */
+  rest(): IndexedVersion[] {
+    const versions: IndexedVersion[] = [];
+    while (this.firstAfter(this.counter))
+      versions.push(new IndexedVersion(this.counter, this.hash));
+    return versions;
+  }
+
+  #readVarint(): number {
+    let value = 0;
+    for (let unit = 1; ; unit *= 0x80) {
+      const byte = this.#bytes[this.#at++] as number;
+      value += (byte & 0x7f) * unit;
+      if (byte < 0x80) return value;
+    }
+  }
+}
+
 /** @throws StoreDamagedError */
 export function decodeRow(bytes: Uint8Array): IndexedVersion[] {
-  const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
-  const versions: IndexedVersion[] = [];
-  let counter = 0;
-  let at = 0;
-  while (at + VERSION_BYTES <= bytes.length) {
-    const first = view.getUint32(at);
-    const hash = ((first >>> 8) & 0xf_ffff) * TWO_TO_32 + view.getUint32(at + 3);
-    at += VERSION_BYTES;
-    const short = first >>> 28;
-    counter += short;
-    for (let goesOn = short === 0, unit = 1; goesOn; unit *= 0x80) {
-      const byte = bytes[at++] ?? 0;
-      counter += (byte & 0x7f) * unit;
-      goesOn = byte >= 0x80;
-    }
-    versions.push({ counter, hash });
-  }
-  if (at !== bytes.length) throw new StoreDamagedError("a row of a prefix index is cut short");
-  return versions;
+  return new RowReader(bytes).rest();
 }
