@@ -15,7 +15,8 @@ export interface InspectedIndex {
 }
 
 /** The indexes that are valid with this cut. @throws StoreError */
-export function inspectIndexes(store: Store, { firstIndex }: Cut): InspectedIndex[] {
+export function inspectIndexes(store: Store, cut: Cut): InspectedIndex[] {
+  const { firstIndex } = cut;
   if (firstIndex === undefined) return [];
   return Array.from(new Catalog(store, firstIndex).heads.values(), (head) => {
     const rowsOf = (table: Table): { dot: Dot; record: Uint8Array }[] =>
