@@ -67,7 +67,7 @@ it.runIf(STAMPING_HOSTS.length > 1)(
         ).includes(text),
       ).length;
     const issuer = await TestIssuer.start();
-    const issuers = { app: issuer.entry({ write: ["users/{sub}/"] }) };
+    const issuers = { app: issuer.entry({ write: ["users/{sub}/"], watch: ["users/{sub}/"] }) };
     const { server, root } = await Host.start(
       "worker",
       { anonymous: { administer: true } },

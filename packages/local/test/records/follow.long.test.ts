@@ -239,7 +239,23 @@ it("waits for a server that stops in the middle of the listing", async () => {
   expect(steps).toEqual([]);
 });
 
-it("reports a gap after forgotten deletes, and starts over after a restore", async () => {
+it("reports a gap after forgotten deletes, at a server that it has not followed", async () => {
+  const cluster = await startCluster(2);
+  const client = await clientOf(cluster.ports.slice(0, 1));
+  const other = await clientOf(cluster.ports.slice(1));
+  const cards = cardsOf(client, A);
+  await cards.insertMany(many(2));
+  const { since } = await catchUp(client);
+  await cards.delete("c0", { forever: true });
+  await cards.update("c1", { title: "saved" });
+  await eventually(async () => expect((await other.status()).rememberedDeletes).toBe(0));
+  await eventually(async () => {
+    await cluster.restart();
+    expect((await catchUp(other, { since })).lines).toEqual(["gap", "c1 saved"]);
+  });
+});
+
+it("gets a delete after a restart, and starts over after a restore", async () => {
   const cluster = await startCluster();
   const client = await clientOf(cluster.ports);
   const cards = cardsOf(client, A);
@@ -247,10 +263,10 @@ it("reports a gap after forgotten deletes, and starts over after a restore", asy
   const before = await catchUp(client);
   await cards.delete("c0", { forever: true });
   await cards.update("c1", { title: "saved" });
-  await eventually(async () => {
-    await cluster.restart();
-    expect((await catchUp(client, { since: before.since })).lines).toEqual(["gap", "c1 saved"]);
-  });
+  await eventually(async () => expect((await client.status()).rememberedDeletes).toBe(0));
+  await cluster.restart();
+  const after = await catchUp(client, { since: before.since });
+  expect(after.lines).toEqual(["c0 deleted", "c1 saved"]);
 
   await cluster.backUp();
   await cards.update("c1", { title: "lost" });

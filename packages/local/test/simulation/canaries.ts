@@ -259,7 +259,7 @@ export const CANARIES: readonly (readonly [
     "D-5",
     "a pull starts over after an error",
     "stuck",
-    8,
+    27,
     needing(
       "slow",
       patch(

@@ -91,7 +91,7 @@ export const SPACE_CANARIES: readonly (readonly [string, number, SpaceCanary])[]
   ],
   [
     "a device sends a lost removal after its other changes",
-    983,
+    1002,
     {
       patch: () => {
         const apply = Object.getOwnPropertyDescriptor(

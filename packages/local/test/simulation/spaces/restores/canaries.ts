@@ -67,7 +67,7 @@ export const RESTORE_CANARIES: readonly (readonly [string, string, number, Space
     changing((lost, { member }) => (member === BOB ? { ...lost, isChoice: true } : lost)),
   ],
   ["an admin's decision does not end the wait", "progress", 911, dated(2 ** 50)],
-  ["a reader sends a lost removal", "rejected", 13, sending(RITA, BOB)],
+  ["a reader sends a lost removal", "rejected", 14, sending(RITA, BOB)],
   ["an admin sends a lost member unasked", "raised", 1, sending(ANN, JON)],
   [
     "a member who has lost his role does not wait",
