@@ -108,6 +108,7 @@ describe.each([
     ["index does not store its versions", () => unwritten("prefixVersions"), /R-25/],
     ["index does not store its deletes", () => unwritten("prefixDeletes"), /R-25|has sent all/],
     ["replies miss the kept deletes", () => unread("prefixDeletes"), MISSED],
+    ["digests are wrong", () => replying({ digest: 1 }), /has a wrong digest/],
     ["idle requests miss their change", neverWoken, MISSED],
   ])("the simulator finds a replica whose %s", { timeout: 300_000 }, (_what, system, fault) => {
     expect(search(system, sites, fault)).toMatch(fault);

@@ -3,10 +3,10 @@
  * true (P-10).
  */
 import { dotsEqual, type VersionVector } from "@vclock/clock";
-import { isWithin } from "@vclock/protocol/internal";
+import { digestOf, isWithin } from "@vclock/protocol/internal";
 import type { Follower, Notification } from "../cluster/followers.js";
 import type { Instance } from "../cluster/instance.js";
-import { COUNTER } from "../cluster/requests.js";
+import { COUNTER, LEASE } from "../cluster/requests.js";
 import type { CausalModel } from "../model/causal-model.js";
 import { Violation } from "../violation.js";
 import { checkSeen } from "./counter.js";
@@ -21,8 +21,13 @@ import { checkHidden, list, listCarried, withoutHidden } from "./shows.js";
 export function checkChanges(
   knowledge: Knowledge,
   instance: Instance,
-  { request, follower, reply }: Notification,
+  notification: Notification,
 ): boolean {
+  const { request, follower, reply } = notification;
+  if (request.wantsDigest === true) {
+    checkDigest(notification);
+    return true;
+  }
   // A wait that times out ends at the last cut that the server has looked at for it.
   const hasTimedOut = request.waitMs > 0 && reply.changes.length === 0;
   const cut = checkClock(knowledge, instance, reply, hasTimedOut);
@@ -49,6 +54,19 @@ export function checkChanges(
   const aheadMs = [...cluster.instances.values()].map(({ wallAheadMs }) => wallAheadMs);
   checkCopy(model, keys, follower, by, cut, cluster.wallMs + Math.max(...aheadMs));
   return true;
+}
+
+/** The digest of the cut that a device has pulled is that of its copy (R-21, R-25). */
+export function checkDigest({ request, follower, reply }: Notification): void {
+  const { name, prefixes, gaps, copy, since } = follower;
+  const by = `${reply.server}, compared by ${name},`;
+  checkSession(request.session, reply.clock, by);
+  // The lease can expire between two replies.
+  if (!reply.clock.equals(since) || gaps.length > 0 || isWithin(prefixes, LEASE)) return;
+  const keys = Array.from(copy, ([key, versions]) => ({ key, versions }));
+  if (reply.digest === digestOf(keys, request.since, reply.next)) return;
+  const page = `${request.since?.toString()} to ${reply.next.toString()}`;
+  throw new Violation("R-25", `${by} has a wrong digest from ${page} at ${since.toString()}`);
 }
 
 /**

@@ -15,6 +15,8 @@ export class Follower {
   readonly gaps: string[] = [];
   /** Whether it has had a complete reply. */
   hasListed = false;
+  /** Where its next digest starts. */
+  compared: VersionVector = VersionVector.empty;
   readonly copy: Map<string, readonly Version[]> = new Map();
 
   constructor(
@@ -22,6 +24,15 @@ export class Follower {
     /** Only a device has several. */
     readonly prefixes: readonly string[],
   ) {}
+
+  /** Whether it is a device, and has all changes of the last cut that it has seen. */
+  get mayCompare(): boolean {
+    return this.prefixes.length > 1 && this.session?.equals(this.since) === true;
+  }
+
+  takeDigest({ next, clock }: ChangesReply): void {
+    this.compared = next.dominates(clock) ? VersionVector.empty : next;
+  }
 
   take({ changes, next, clock, floor, gaps = this.prefixes }: ChangesReply): void {
     if (this.since.size === 0) this.begun = clock;
@@ -81,6 +92,7 @@ export class Followers {
       limit: Math.max(1, limit),
       waitMs: limit % 2 === 0 ? 0 : TIMEOUT_MS / 2,
       timeoutMs: TIMEOUT_MS,
+      ...(action.asks === "digest" && follower.mayCompare && digestFields(follower)),
     };
     const following = { handle, label, follower, request };
     this.#asked.set(handle, following);
@@ -100,7 +112,8 @@ export class Followers {
     const { follower } = following;
     if (isVoid || (reply.type === "errorReply" && reply.code === "lost")) this.renew(follower);
     if (isVoid || reply.type !== "changesReply") return undefined;
-    follower.take(reply);
+    if (following.request.wantsDigest === true) follower.takeDigest(reply);
+    else follower.take(reply);
     return { ...following, reply };
   }
 
@@ -122,4 +135,8 @@ export class Followers {
     this.#followers.clear();
     this.#asked.clear();
   }
+}
+
+function digestFields({ compared }: Follower): Partial<ChangesRequest> {
+  return { wantsDigest: true, since: compared, begun: undefined, waitMs: 0 };
 }

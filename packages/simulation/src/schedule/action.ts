@@ -76,6 +76,8 @@ export type Action =
       readonly prefix?: string | undefined;
       /** Makes the client a device, which also follows this prefix. */
       readonly device?: string | undefined;
+      /** A device that has caught up asks for its next digest instead. */
+      readonly asks?: "digest" | undefined;
     }
   /**
    * Delivers the message at this place in the queue. With `copy`, it arrives again after all

@@ -12,6 +12,7 @@ const KEY = place(name("a key such as a", /^[a-z][a-z0-9]{0,15}$/));
 const LETTERS = name("letters", /^[a-z]{1,16}$/);
 const PREFIX = option<string | undefined>("prefix", LETTERS, undefined);
 const DEVICE = option<string | undefined>("device", LETTERS, undefined);
+const ASKS = option<"digest" | undefined>("asks", oneOf("digest"), undefined);
 const MS = place(wholeNumber("milliseconds, an integer"));
 const AT = option("at", wholeNumber("a place in the queue, from 0"), 0);
 const LIMIT = wholeNumber("a number of keys, from 1", 1, 1_000_000);
@@ -54,6 +55,7 @@ const LAYOUTS = {
     limit: option("limit", LIMIT, 1_000),
     prefix: PREFIX,
     device: DEVICE,
+    asks: ASKS,
   },
   deliver: { ...LINK, at: AT, copy: flag("copy") },
   lose: { ...LINK, at: AT },

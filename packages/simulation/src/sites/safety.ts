@@ -5,7 +5,7 @@ import { type CausalContext, type Dot, formatDot, VersionVector } from "@vclock/
 import type { ClientReply, KeyOutcome, ReadReply, Version, WriteReply } from "@vclock/protocol";
 import { sequenceOf } from "@vclock/replica/site";
 import { inspect } from "@vclock/replica/inspect";
-import { checkCopy } from "../checks/changes.js";
+import { checkCopy, checkDigest } from "../checks/changes.js";
 import { checkPrefixIndexes } from "../checks/prefix-indexes.js";
 import { checkSession } from "../checks/replies.js";
 import { checkHidden, checkShown, listCarried } from "../checks/shows.js";
@@ -43,8 +43,11 @@ export class SiteSafety extends SiteKnowledge implements SiteWatch {
     else if (reply.type === "writeReply") this.#write(worker, asked, reply);
   }
 
-  notifies(worker: Worker, { follower, reply: { changes, next, clock } }: Notification): void {
+  notifies(worker: Worker, notification: Notification): void {
+    if (notification.request.wantsDigest === true) return checkDigest(notification);
     const { sites, model } = this;
+    const { follower, reply } = notification;
+    const { changes, next, clock } = reply;
     const by = `${worker.label}, followed by ${follower.name},`;
     for (const { key, versions } of changes) this.checkSeen(by, key, versions, clock);
     if (!next.dominates(clock)) return;

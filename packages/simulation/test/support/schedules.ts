@@ -47,6 +47,7 @@ const PARTS = {
     limit: fc.integer({ min: 1, max: 1_000 }),
     prefix: fc.constantFrom(undefined, "a", "co"),
     device: fc.constantFrom(undefined, "a", "co"),
+    asks: fc.constantFrom(undefined, "digest" as const),
   },
   deliver: { ...link, at, copy: fc.boolean() },
   lose: { ...link, at },

@@ -47,15 +47,16 @@ export function simulatePrefixes(seed: bigint, sites: boolean, system?: System):
   const actions = schedule.actions.flatMap((action, at): Action[] => {
     if (random.below(EVERY) > 0) return [action];
     const number = 1 + random.below(2 + Math.floor(at / 25));
-    const watch: Action = {
+    const watch = {
       type: "watch",
       client: `c${number}`,
       server: `s${1 + random.below(schedule.setup.servers)}`,
       limit: 1 + random.below(2),
       prefix: PREFIXES[number % PREFIXES.length],
       device: DEVICES[number % DEVICES.length],
-    };
-    return [action, ...Array.from({ length: 1 + random.below(4) }, () => watch)];
+    } as const;
+    const ask = (): Action => (random.below(3) === 0 ? { ...watch, asks: "digest" } : watch);
+    return [action, ...Array.from({ length: 1 + random.below(4) }, ask)];
   });
   return replay({ ...schedule, actions }, system === undefined ? {} : { system });
 }
