@@ -59,7 +59,8 @@ class Database {
   }
 
   async pull(since: string = this.#checkpoint): Promise<void> {
-    const page = await this.#ask<Changes>(`_changes?style=all_docs&limit=${BATCH}&since=${since}`);
+    const query = `style=all_docs&limit=${BATCH}&seq_interval=${BATCH}&since=${since}`;
+    const page = await this.#ask<Changes>(`_changes?${query}`);
     const docs = page.results.flatMap(({ id, changes }) => changes.map(({ rev }) => ({ id, rev })));
     if (docs.length > 0) await this.#ask("_bulk_get?revs=true&latest=true", { docs });
     this.#checkpoint = page.last_seq;

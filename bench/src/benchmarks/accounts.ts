@@ -19,7 +19,7 @@ const SYNCS_BESIDE_WRITE = 4;
 export const accounts: Benchmark = {
   name: "accounts",
   title: "What one device costs the server",
-  method: `One server. Each account has ${SPACES_PER_USER} spaces, and all were written in turns. The devices are those of \`day\` that keep no copy. CPU time is the server's, for one device, and includes its connection. ${FULL.together} devices return at once, after ${ABSENCE.edits} edits and ${ABSENCE.deletes} deletes in each account. Meanwhile, another account has had ${figure(FULL.written)} keys written and ${figure(FULL.deleted)} deleted. CouchDB has a database for each space, and checks no permissions. Its devices pull with \`_changes\` and \`_bulk_get\`, in batches of 1,000, and store no checkpoints on the server.`,
+  method: `One server. Each account has ${SPACES_PER_USER} spaces, and all were written in turns. The devices are those of \`day\` that keep no copy. CPU time is the server's, for one device, and includes its connection. ${FULL.together} devices return at once, after ${ABSENCE.edits} edits and ${ABSENCE.deletes} deletes in each account. Meanwhile, another account has had ${figure(FULL.written)} keys written and ${figure(FULL.deleted)} deleted. CouchDB has a database of one shard for each space, checks no permissions, and does not busy-wait. Its devices pull with \`_changes\` and \`_bulk_get\`, in batches of 1,000, and store no checkpoints on the server.`,
   run: async (run) => {
     const { settings, workspace, progress } = run;
     const { tasksPerSpace, together, ...scale } = settings.quick ? QUICK : FULL;
@@ -59,7 +59,13 @@ async function measure(
     ours.longestWriteMs(company.users.at(-1) as User, syncFew),
   );
   const changed = await syncs.afterChanges(users, scale);
-  const restarted = await new Syncs(run, company, [ours]).afterRestart(users, ours.restart);
+  const ownSyncs = new Syncs(run, company, [ours]);
+  const restarted = await ownSyncs.afterRestart(users, ours.restart);
+  const earlier = company.users.slice(users.length, 2 * users.length);
+  const warm = await ownSyncs.afterRestart(users, async () => {
+    await ours.restart();
+    await ours.syncAgain(earlier);
+  });
   const rowOf = (title: string, [own = [], other = []]: readonly Rounds[]): Cell[] => [
     `${title}, CPU ms`,
     ratio(own, alone[0] ?? []),
@@ -73,6 +79,7 @@ async function measure(
     rowOf(`first sync, beside ${users.length - 1} others`, together),
     rowOf("return after changes", changed),
     rowOf("return after a restart", restarted),
+    rowOf(`the same after ${earlier.length} others have returned`, warm),
     [wait, undefined, undefined, medianOf(waits), undefined],
   ];
 }

@@ -23,6 +23,14 @@ export interface CouchDb {
 /** CouchDB does not start without an administrator. */
 const ADMIN = { name: "bench", password: "bench" };
 
+const ERLANG_FLAGS = [
+  "-kernel error_logger silent",
+  "-sasl sasl_error_logger false",
+  "-noinput",
+  // Idle schedulers would spin, which counts as CPU time.
+  "+sbwt none +sbwtdcpu none +sbwtdio none",
+];
+
 export async function startCouchDb(workspace: Workspace): Promise<CouchDb> {
   const directory = await workspace.folder("couchdb");
   const [port = 0] = await freePorts(1);
@@ -30,7 +38,7 @@ export async function startCouchDb(workspace: Workspace): Promise<CouchDb> {
   await writeFile(settings, settingsOf(directory, port));
   // Without a node name, Erlang starts no daemon that would outlive the benchmark.
   const flags = join(directory, "vm.args");
-  await writeFile(flags, "-kernel error_logger silent\n-sasl sasl_error_logger false\n-noinput\n");
+  await writeFile(flags, `${ERLANG_FLAGS.join("\n")}\n`);
   const env = { COUCHDB_INI_FILES: settings, COUCHDB_ARGS_FILE: flags };
   const { pid = 0 } = workspace.start("couchdb", "couchdb", [], env);
   const url = `http://${LOOPBACK}:${port}/`;
@@ -53,6 +61,9 @@ function settingsOf(directory: string, port: number): string {
     `view_index_dir = ${directory}`,
     "single_node = true",
     "default_security = everyone",
+    // One shard is the cheapest for small databases.
+    "[cluster]",
+    "q = 1",
     "[chttpd]",
     `bind_address = ${LOOPBACK}`,
     `port = ${port}`,
