@@ -111,6 +111,7 @@ export class Server {
       clients: () => this.#clients.count,
       issuers: () => this.#access.keyring.states(),
       isAccessStale: () => this.#access.isStale,
+      indexes: () => this.#incarnations.current?.loop.indexCounts,
       lastBackup,
       capacity: this.#capacity(),
       site: settings.site && site,

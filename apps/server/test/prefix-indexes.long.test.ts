@@ -10,6 +10,7 @@ import { expect, it, onTestFinished, vi } from "vitest";
 import { TestClient } from "./support/client.js";
 import { TestCluster } from "./support/cluster.js";
 import { TestIssuer } from "./support/issuer.js";
+import { metric } from "./support/metrics.js";
 import { Host, STAMPING_HOSTS } from "./support/transports.js";
 import { waitFor } from "./support/wait-for.js";
 
@@ -50,11 +51,25 @@ it("a kept delete outlasts a restart, and is not in a backup", async () => {
   await cluster.ready();
   const { changes, floor } = await pull(await connect(), "p/", next);
   expect([changes, next.dominates(floor)]).toEqual([[{ key: "p/deleted", versions: [] }], true]);
+  expect(await metric(cluster.server("s1"), "vclock_prefix_index_deletes")).toBe(1);
 
   const response = await fetch(`http://127.0.0.1:${cluster.server("s1").adminPort}/v1/backup`);
   const backup = Buffer.from(await response.arrayBuffer());
   expect([backup.includes("alive"), backup.includes("deleted")]).toEqual([true, false]);
 });
+
+it.each(STAMPING_HOSTS)(
+  "the metrics of a %s count indexes, and refusals at a limit",
+  async (kind) => {
+    const { server, root } = await Host.start(kind, {});
+    const read = (name: string) => metric(server, `vclock_prefix_${name}`);
+    for (let depth = 0; depth < 8; depth++) await pull(root, "a".repeat(depth));
+    await waitFor("the builds", async () => (await read("indexes_building")) === 0);
+    expect([await read("indexes"), await read("index_refusals_total")]).toEqual([8, 0]);
+    await pull(root, "a".repeat(8));
+    expect([await read("indexes"), await read("index_refusals_total")]).toEqual([8, 1]);
+  },
+);
 
 it.runIf(STAMPING_HOSTS.length > 1)(
   "erasing removes a name from the indexes of every worker",

@@ -20,6 +20,7 @@ export { FORMATS, RECEIPTS } from "./state/layout/format.js";
 export { DERIVED_FROM, Table } from "./state/layout/keyspace.js";
 export { holdsCounter } from "./state/layout/records.js";
 export { type InspectedIndex, inspectIndexes } from "./state/prefixes/inspect.js";
+export type { IndexCounts } from "./state/prefixes/prefix-indexes.js";
 export { chargeOf } from "./state/usage.js";
 export { type ClockReply, Clocks, LOG_CLOCK } from "./time/clocks.js";
 export type { Question, Reading, WallTime } from "./time/clocks.js";

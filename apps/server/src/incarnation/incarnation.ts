@@ -39,7 +39,7 @@ export interface Incarnation {
   /** The parts of the keys that a worker keeps. */
   readonly parts?: PartRange;
   readonly store: OpenedStore;
-  readonly loop: Pick<Loop, "status" | "writingMs" | "usage">;
+  readonly loop: Pick<Loop, "status" | "writingMs" | "usage" | "indexCounts">;
   readonly front: Front;
   /** Takes the first step. */
   start(): void;

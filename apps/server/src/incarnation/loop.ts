@@ -19,7 +19,7 @@ import {
   type Reply,
   type Store,
 } from "@vclock/replica";
-import type { WallTime } from "@vclock/replica/internal";
+import type { IndexCounts, WallTime } from "@vclock/replica/internal";
 import type { NodeId } from "@vclock/clock";
 import { formatNote } from "./formats.js";
 import type { BatchOutcome, Metrics } from "../telemetry/metrics/metrics.js";
@@ -40,6 +40,8 @@ type LoopInput = Extract<Input, { readonly type: "tick" | "durable" | "storeFull
 export interface Steppable<I = Input> {
   readonly node: NodeId;
   readonly usage: ReadonlyMap<string, number>;
+  /** Optional, because the published types of the replicas leave it out. */
+  readonly indexCounts?: IndexCounts | undefined;
   step(nowMs: number, inputs: readonly (I | LoopInput)[]): Effects;
   status(nowMs: number): ServerStatus;
   valueBytes(key: string): number;
@@ -141,6 +143,10 @@ export class Loop<I extends { readonly type: string } = Input> {
   /** How many bytes each user has on disk here. Empty without an access file. */
   get usage(): ReadonlyMap<string, number> {
     return this.#parts.replica.usage;
+  }
+
+  get indexCounts(): IndexCounts | undefined {
+    return this.#parts.replica.indexCounts;
   }
 
   /** The size of the reply to a read. 0 if unknown; the read itself then reports why. */

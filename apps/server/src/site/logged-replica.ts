@@ -70,6 +70,10 @@ export class LoggedReplica implements Steppable<SiteInput> {
     return this.replica.usage;
   }
 
+  get indexCounts(): Steppable["indexCounts"] {
+    return (this.replica as Steppable<SiteInput>).indexCounts;
+  }
+
   valueBytes(key: string): number {
     return this.replica.valueBytes(key);
   }

@@ -37,6 +37,7 @@ import {
   valueBytes,
 } from "../state/core.js";
 import { FullDisk } from "../state/full-disk.js";
+import type { IndexCounts } from "../state/prefixes/prefix-indexes.js";
 import { checkIdentity } from "../state/identity.js";
 import type { Batch, Store } from "../store.js";
 import { PullAnswers } from "./transfer/answer-pull.js";
@@ -129,6 +130,11 @@ export class Replica {
    */
   get usage(): ReadonlyMap<string, number> {
     return durableUsage(this.#core);
+  }
+
+  /** @internal */
+  get indexCounts(): IndexCounts {
+    return this.#core.state.indexes.counts;
   }
 
   status(nowMs: number): ServerStatus {

@@ -26,6 +26,7 @@ import {
   valueBytes,
 } from "../state/core.js";
 import { FullDisk } from "../state/full-disk.js";
+import type { IndexCounts } from "../state/prefixes/prefix-indexes.js";
 import type { Batch, Store } from "../store.js";
 import { checkSite, checkSiteConfig, clusterOfOne } from "./config.js";
 import type { SiteCore } from "./core.js";
@@ -109,6 +110,11 @@ export class SiteReplica {
   /** See `Replica.usage`. It counts only the parts of this worker. */
   get usage(): ReadonlyMap<string, number> {
     return durableUsage(this.#core);
+  }
+
+  /** @internal */
+  get indexCounts(): IndexCounts {
+    return this.#core.state.indexes.counts;
   }
 
   status(nowMs: number): ServerStatus {

@@ -76,9 +76,10 @@ export const eraseUser: PublicRoute = publicRoute("POST /v1/erase", {
     });
     const kept = new Set(spaces.flatMap((each) => (each.outcome === "kept" ? each.prefix : [])));
     const erased = await erase(ask, user, prefixes, { kept, isDryRun: dryRun });
-    if (!dryRun)
+    if (!dryRun) {
+      log.info({ event: "user-erased", user, ...erased }, `erased the data of ${user}`);
       await eraseFromIndexes(ask, user, prefixes, site()?.parts ?? 1).catch(unlessOldFormat);
-    if (!dryRun) log.info({ event: "user-erased", user, ...erased }, `erased the data of ${user}`);
+    }
     const unreachable = status().peers.flatMap(({ name, up }) => (up ? [] : name));
     const quota = access.list?.quotas.get(user);
     const remains = quota === undefined ? {} : { ownQuota: quota };

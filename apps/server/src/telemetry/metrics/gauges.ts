@@ -1,5 +1,6 @@
 /** The gauges of a server. They are read at each scrape. */
 import type { PeerStatus, ServerStatus } from "@vclock/protocol";
+import type { IndexCounts } from "@vclock/replica/internal";
 import { Gauge, type Registry } from "prom-client";
 import { type Add, addCapacity, type Capacity } from "./capacity.js";
 import type { LoopDelay } from "./loop-delay.js";
@@ -14,6 +15,7 @@ export interface Readings {
   readonly skewsMs?: () => Record<string, number>;
   readonly issuers?: () => readonly IssuerState[];
   readonly isAccessStale?: () => boolean;
+  readonly indexes?: () => IndexCounts | undefined;
   readonly capacity?: Capacity;
   /** Only for a server that can be backed up. */
   readonly lastBackup?: { readonly atMs: number } | undefined;
@@ -53,6 +55,18 @@ const PEER_FIGURES: Figures<PeerStatus> = {
   peer_lead: ["Operations that the peer has and this server lacks.", ({ lead }) => lead],
 };
 
+const INDEX_FIGURES: Figures<IndexCounts> = {
+  prefix_indexes: ["Followed prefixes whose index is ready.", ({ ready }) => ready],
+  prefix_indexes_building: [
+    "Prefix indexes that are being built. Their devices wait meanwhile.",
+    ({ building }) => building,
+  ],
+  prefix_index_deletes: [
+    "Deletes that the prefix indexes keep for their followers.",
+    ({ keptDeletes }) => keptDeletes,
+  ],
+};
+
 export interface IssuerState {
   readonly issuer: string;
   /** Whether the last attempt to load its keys has worked. */
@@ -82,6 +96,7 @@ export function registerGauges(
     skewsMs,
     issuers,
     isAccessStale,
+    indexes,
     capacity,
     lastBackup,
     loopDelay,
@@ -98,12 +113,8 @@ export function registerGauges(
       },
     });
   const status = shortMemory(read);
-  for (const [name, [help, figure]] of Object.entries(SERVER_FIGURES)) {
-    add(name, help, [], (gauge) => {
-      const now = status();
-      if (now !== undefined) gauge.set(figure(now));
-    });
-  }
+  addFigures(add, SERVER_FIGURES, status);
+  if (indexes !== undefined) addFigures(add, INDEX_FIGURES, indexes);
   for (const [name, [help, figure]] of Object.entries(PEER_FIGURES)) {
     add(name, help, ["peer"], (gauge) => {
       for (const peer of status()?.peers ?? []) gauge.set({ peer: peer.name }, figure(peer));
@@ -137,6 +148,15 @@ export function registerGauges(
     }
     loopDelay.reset();
   });
+}
+
+function addFigures<T>(add: Add, figures: Figures<T>, read: () => T | undefined): void {
+  for (const [name, [help, figure]] of Object.entries(figures)) {
+    add(name, help, [], (gauge) => {
+      const now = read();
+      if (now !== undefined) gauge.set(figure(now));
+    });
+  }
 }
 
 /** Reads once for all the gauges of one scrape. */

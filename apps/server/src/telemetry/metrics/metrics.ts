@@ -95,6 +95,10 @@ export class Metrics {
       "Pauses of the process of more than a second.",
       [],
     );
+    const refusalsHelp = "Requests for changes that got no prefix index, because of a limit.";
+    this.#counter("prefix_index_refusals_total", refusalsHelp, [], (counter) =>
+      counter.inc(readings.indexes?.()?.refusals ?? 0),
+    );
     registerGauges(this.registry, { ...readings, loopDelay: this.#loopDelay });
     if (processMetrics) addNodeMetrics(this.registry);
     this.#loopDelay.start();

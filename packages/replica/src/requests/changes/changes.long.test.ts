@@ -182,11 +182,11 @@ describe("deletes that are forgotten", () => {
     expect(follower.hasGap).toBe(false);
   });
 
-  it("are known to be missing by the floor after a restart", () => {
+  it("are known to be missing by the floor after a restart, at a server that was not followed", () => {
     const cluster = new Cluster(3);
     const follower = new Follower(cluster);
     cluster.update("s1", "a", "1");
-    follower.catchUp("s1");
+    follower.catchUp("s2");
     cluster.delete("s1", "a");
     cluster.world.heal();
     cluster.world.crash("s1");

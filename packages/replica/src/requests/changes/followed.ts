@@ -92,10 +92,10 @@ export class Followed {
    * update nothing.
    */
   register(): void {
-    const { device, since, waitMs, pattern } = this.request;
+    const { device, since, pattern } = this.request;
     if (device !== undefined) {
       if (since !== undefined) this.indexVersions();
-    } else if (waitMs > 0 || pattern !== undefined) {
+    } else if (this.#willReturn()) {
       // Each pattern is one more copy of the deletes, even of keys that its user may not see.
       const isOwnIndex =
         pattern !== undefined && !isEndUser(this.user) && !!parseRecordPattern(pattern);
@@ -126,6 +126,17 @@ export class Followed {
     const floor = gaps.reduce((all, prefix) => all.merge(floorOf(prefix)), VersionVector.empty);
     const isAll = gaps.length === this.prefixes.length;
     return { floor, gaps: isAll || this.isFirstListing ? undefined : gaps };
+  }
+
+  /**
+   * A job that polls starts from the beginning, or comes back after a long time. A listing that
+   * only corrects its page does neither, and must not use up its user's indexes.
+   */
+  #willReturn(): boolean {
+    const { since, waitMs, pattern } = this.request;
+    if (waitMs > 0 || pattern !== undefined) return true;
+    const { horizon } = this.#core.state.forgotten;
+    return since !== undefined && (since.size === 0 || !since.dominates(horizon));
   }
 
   #index(stage: "deletes" | "building", pattern: string | undefined): void {

@@ -9,7 +9,15 @@ import type { Store } from "../../store.js";
 import { headKey, idOfHeadKey, Table, tableRange } from "../layout/keyspace.js";
 import type { Write } from "../raw-writes.js";
 import { soundRange } from "../salvage.js";
-import { decodeHead, DROPPED, encodeHead, type Head, type Scope } from "./head.js";
+import {
+  type Claim,
+  decodeHead,
+  DROPPED,
+  encodeHead,
+  type Head,
+  kindOf,
+  type Scope,
+} from "./head.js";
 import { PrefixMap } from "./prefix-map.js";
 
 /** The heads that a batch changes, as they were before it. */
@@ -88,9 +96,9 @@ export class Catalog {
     return headsIn(this.#byPrefix.within(prefix));
   }
 
-  /** What the owner has of this kind of index: with versions, or without. */
-  shareOf(head: Pick<Head, "owner" | "stage">): Share {
-    return this.#shares.get(shareName(head)) ?? { indexes: 0, deletes: 0 };
+  /** What the owner has of this kind of index. */
+  shareOf(claim: Claim): Share {
+    return this.#shares.get(shareName(claim)) ?? { indexes: 0, deletes: 0 };
   }
 
   add(head: Omit<Head, "id">): void {
@@ -190,8 +198,8 @@ export class Catalog {
   }
 }
 
-function shareName({ owner = "", stage }: Pick<Head, "owner" | "stage">): string {
-  return `${stage === "deletes" ? "deletes" : "versions"} ${owner}`;
+function shareName(claim: Claim): string {
+  return `${kindOf(claim)} ${claim.owner ?? ""}`;
 }
 
 function headsIn(found: readonly ByPattern[]): Head[] {

@@ -30,6 +30,8 @@ export interface Head extends Scope {
   /** The user whose limit it counts against. */
   readonly owner: string | undefined;
   readonly stage: Stage;
+  /** Whether a client without a copy follows it. That cannot compare, so a gap costs it more. */
+  readonly isWatched: boolean;
   /** The last key that the build has read. */
   readonly cursor: string | undefined;
   /** The index keeps all deletes beyond this clock. */
@@ -40,6 +42,15 @@ export interface Head extends Scope {
   /** By the wall clock: when its oldest delete came, and about when it was last followed. */
   readonly oldestAtMs: number;
   readonly usedAtMs: number;
+}
+
+/** What the limits need to know of an index. */
+export type Claim = Scope & Pick<Head, "owner" | "stage">;
+
+/** Each kind has its own limits, so that Ann's watches cannot take the index of her phone. */
+export function kindOf({ pattern, stage }: Claim): "versions" | "deletes" | "pattern" {
+  if (stage !== "deletes") return "versions";
+  return pattern === undefined ? "deletes" : "pattern";
 }
 
 /** Stands for the head of a dropped index until its rows are gone. */
@@ -58,6 +69,7 @@ export function encodeHead(head: Head): Uint8Array {
     head.deletes,
     head.oldestAtMs,
     head.usedAtMs,
+    Number(head.isWatched),
   ]);
 }
 
@@ -69,13 +81,14 @@ export function decodeHead(id: number, record: Uint8Array | undefined): Head | u
     );
     const stage = format === INDEX_FORMAT ? STAGES[count(position)] : undefined;
     if (stage === undefined) return undefined;
-    const [versions, deletes, oldestAtMs, usedAtMs] = numbers;
+    const [versions, deletes, oldestAtMs, usedAtMs, watched] = numbers;
     return {
       id,
       prefix: text(prefix),
       pattern: pattern === null ? undefined : text(pattern),
       owner: owner === null ? undefined : text(owner),
       stage,
+      isWatched: watched === 1 || stage === "deletes",
       cursor: cursor === null ? undefined : text(cursor),
       horizon: clockFromPlain(horizon),
       versions: count(versions),

@@ -5,7 +5,7 @@
 import { isMemberName } from "@vclock/protocol/internal";
 import type { Tuning } from "../../config.js";
 import type { Catalog } from "./catalog.js";
-import type { Head, Scope } from "./head.js";
+import { type Claim, type Head, kindOf } from "./head.js";
 
 export const DAY_MS: number = 24 * 60 * 60 * 1_000;
 export const KEPT_MS: number = 30 * DAY_MS;
@@ -16,16 +16,16 @@ const CROWDED = { fullness: 0.9, unusedMs: 2 * DAY_MS };
 const INDEXES_MAX = 100_000;
 /** A service, or a server without an access file, has one user for all its devices. */
 const USER_INDEXES_MAX = { endUser: 1_024, other: INDEXES_MAX / 2 };
-/** Of the indexes that only keep deletes. */
+/** Of each kind of index that only keeps deletes. */
 const USER_WATCHES_MAX = 64;
-/** A write changes every index around its key. */
+/** For each kind. A write changes every index around its key. */
 const DEPTH_MAX = 8;
 /** So one end user cannot use up the depth around the prefixes of others. */
 const END_USER_DEPTH_MAX = 2;
 
 const DELETES_MIN = 1_024;
-/** An index without versions does not know its size. It keeps this many times the minimum. */
-const UNSIZED_FACTOR = 64;
+/** An index keeps this many times the minimum if it is watched, or does not know its size yet. */
+const WATCHED_FACTOR = 64;
 /** Beyond these totals, there is no minimum, so the stored data bounds the kept deletes. */
 const ALL_DELETES_MAX = 4_000_000;
 const END_USER_DELETES_MAX = 65_536;
@@ -39,20 +39,18 @@ export function isEndUser(user: string | undefined): boolean {
 }
 
 /** How much of the room for indexes of this owner and kind is taken: 1 at the limit. */
-export function fullness(catalog: Catalog, head: Pick<Head, "owner" | "stage">): number {
-  const ofUser = USER_INDEXES_MAX[isEndUser(head.owner) ? "endUser" : "other"];
-  const max = head.stage === "deletes" ? USER_WATCHES_MAX : ofUser;
-  return Math.max(catalog.heads.size / INDEXES_MAX, catalog.shareOf(head).indexes / max);
+export function fullness(catalog: Catalog, claim: Claim): number {
+  const ofUser = USER_INDEXES_MAX[isEndUser(claim.owner) ? "endUser" : "other"];
+  const max = kindOf(claim) === "versions" ? ofUser : USER_WATCHES_MAX;
+  return Math.max(catalog.heads.size / INDEXES_MAX, catalog.shareOf(claim).indexes / max);
 }
 
 /** Whether too many indexes of shorter prefixes enclose this one. */
-export function isTooDeep(
-  catalog: Catalog,
-  { prefix, pattern, owner }: Scope & Pick<Head, "owner">,
-): boolean {
-  const outer = catalog
-    .around(prefix)
-    .filter((each) => each.pattern === pattern && each.prefix !== prefix);
+export function isTooDeep(catalog: Catalog, claim: Claim): boolean {
+  const { prefix, pattern, owner } = claim;
+  const isAlike = (head: Head): boolean =>
+    kindOf(head) === kindOf(claim) && head.pattern === pattern;
+  const outer = catalog.around(prefix).filter((each) => isAlike(each) && each.prefix !== prefix);
   const own = isEndUser(owner) ? outer.filter((each) => each.owner === owner) : [];
   return outer.length >= DEPTH_MAX || own.length >= END_USER_DEPTH_MAX;
 }
@@ -71,7 +69,8 @@ export function deletesMax(catalog: Catalog, head: Head, tuning: IndexTuning): n
   const isUserOver = catalog.shareOf(head).deletes > END_USER_DELETES_MAX && isEndUser(head.owner);
   if (isUserOver || catalog.deletes > ALL_DELETES_MAX) return quarter;
   const min = Math.min(DELETES_MIN, tuning.rememberedDeletesMax);
-  return head.stage === "complete" ? Math.max(min, quarter) : UNSIZED_FACTOR * min;
+  const factor = head.isWatched || head.stage !== "complete" ? WATCHED_FACTOR : 1;
+  return Math.max(factor * min, quarter);
 }
 
 /** How many keys or rows one job of upkeep reads for one batch. Requests wait meanwhile. */

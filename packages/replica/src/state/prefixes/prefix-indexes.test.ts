@@ -139,6 +139,24 @@ it("a backend gets no gap from a restart, or from the deletes of other collectio
   expect([backend.hasGap, backend.copy.size]).toEqual([false, 0]);
 });
 
+it.each([
+  ["the beginning", [false, false]],
+  ["now", [true, false]],
+])("a job that polls from %s gets these gaps from two restarts: %j", (start, expected) => {
+  const cluster = new Cluster(1);
+  write(cluster, names("p/", 2));
+  const job = new Follower(cluster, "p/");
+  if (start === "now") job.since = cluster.status("s1").clock;
+  job.catchUp("s1");
+  const gaps = names("p/", 2).map((key) => {
+    remove(cluster, [key]);
+    restart(cluster);
+    const { since } = job;
+    return job.catchUp("s1").some(({ floor }) => !since.dominates(floor));
+  });
+  expect(gaps).toEqual(expected);
+});
+
 it("a backend that starts to name its pattern gets the deletes that were kept before", () => {
   const cluster = new Cluster(1);
   write(cluster, ["users/ann/items/{1}"]);
@@ -271,6 +289,34 @@ describe("limits", () => {
     const { cluster } = followed(1, { rememberedDeletesMax: 1 });
     for (const key of names("p/", 8)) cluster.delete("s1", key);
     expect(indexesAt(cluster)[0]?.deletes.map(({ key }) => key)).toEqual(["p/5", "p/6", "p/7"]);
+  });
+
+  it.each(["backend", "device"])(
+    "a watched prefix keeps its many deletes beside a device, if the %s comes first",
+    (first) => {
+      const cluster = new Cluster(1, { rememberedDeletesMax: 1 });
+      write(cluster, names("p/", 40));
+      const backend = new Follower(cluster, "p/");
+      const starts = [() => backend.catchUp("s1", WAIT), () => synced(cluster, "p/")];
+      for (const start of first === "backend" ? starts : starts.toReversed()) start();
+      restart(cluster);
+      remove(cluster, names("p/", 30));
+      backend.catchUp("s1");
+      expect([backend.hasGap, backend.copy.size]).toEqual([false, 10]);
+    },
+  );
+
+  it("a user's watches take neither the index of their device, nor that of a pattern", () => {
+    const cluster = new Cluster(1);
+    const follow = (user: string, more: object): void => {
+      cluster.world.request("s1", changesRequest(more), user);
+      cluster.world.settle();
+    };
+    for (const prefix of ["", "ann/"]) follow("app:ann", { prefix, ...WAIT });
+    follow("app:ann", { prefix: "ann/todos/", device: { writer: "phone", prefixes: [] } });
+    for (const prefix of names("jobs/", 70)) follow("backend", { prefix: `${prefix}/`, ...WAIT });
+    follow("backend", { prefix: "spaces/", pattern: "spaces/*/items/" });
+    expect(prefixesAt(cluster)).toHaveLength(3 + 64 + 1);
   });
 
   it.each(["toSorted", "toReversed"] as const)(

@@ -19,7 +19,7 @@ import type { PendingBatch } from "../pending-batch.js";
 import type { Write } from "../raw-writes.js";
 import { Catalog } from "./catalog.js";
 import { Erasure } from "./erasure.js";
-import type { Head, Scope, Stage } from "./head.js";
+import type { Claim, Head, Scope, Stage } from "./head.js";
 import { addDeletes, covering } from "./kept-deletes.js";
 import {
   DAY_MS,
@@ -42,6 +42,15 @@ import { VersionChanges } from "./version-changes.js";
  */
 export type Mode = "active" | "passive" | "frugal";
 
+/** For a server's metrics. */
+export interface IndexCounts {
+  readonly ready: number;
+  readonly building: number;
+  readonly keptDeletes: number;
+  /** How often a limit has denied a follower its index. */
+  readonly refusals: number;
+}
+
 export class PrefixIndexes {
   readonly #store: Store;
   readonly #tuning: IndexTuning;
@@ -50,6 +59,7 @@ export class PrefixIndexes {
   readonly #erasure: Erasure;
   #mode: Mode = "passive";
   #wallMs = 0;
+  #refusals = 0;
   /** Covers all deletes so far, once it is known. It is the horizon of a new index. */
   #deletedUntil: VersionVector | undefined;
 
@@ -66,6 +76,16 @@ export class PrefixIndexes {
   get hasWork(): boolean {
     if (this.#mode !== "active") return false;
     return this.#catalog.changed.size > 0 || this.#upkeep.hasWork || this.#erasure.hasWork;
+  }
+
+  get counts(): IndexCounts {
+    const { heads, building, deletes } = this.#catalog;
+    return {
+      ready: heads.size - building.size,
+      building: building.size,
+      keptDeletes: deletes,
+      refusals: this.#refusals,
+    };
   }
 
   /** Called while no batch is in flight, before the next is sealed. */
@@ -97,18 +117,20 @@ export class PrefixIndexes {
     owner: string | undefined,
     clock: VersionVector,
   ): void {
+    if (this.#mode !== "active") return;
     const catalog = this.#catalog;
     const head = this.touch(scope);
-    if (head !== undefined && (head.stage !== "deletes" || stage === "deletes")) return;
-    if (this.#mode !== "active" || fullness(catalog, { owner, stage }) >= 1) return;
-    if (head !== undefined) return catalog.update(head.id, { owner, stage });
-    if (isTooDeep(catalog, { ...scope, owner })) return;
-    this.#deletedUntil ??= clock;
-    const { prefix, pattern } = scope;
-    const horizon = this.#deletedUntil.meet(clock);
-    const counts = { versions: 0, deletes: 0, oldestAtMs: 0, usedAtMs: this.#wallMs };
-    catalog.add({ prefix, pattern, owner, stage, cursor: undefined, horizon, ...counts });
-    for (const inner of catalog.within(prefix))
+    const isWatched = stage === "deletes";
+    if (head?.isWatched === false && isWatched) catalog.update(head.id, { isWatched });
+    if (head !== undefined && (head.stage !== "deletes" || isWatched)) return;
+    const claim = { ...scope, owner, stage };
+    if (fullness(catalog, claim) >= 1 || isTooDeep(catalog, claim)) {
+      this.#refusals++;
+      return;
+    }
+    if (head === undefined) this.#add(claim, clock);
+    else catalog.update(head.id, { owner, stage });
+    for (const inner of catalog.within(scope.prefix))
       if (isTooDeep(catalog, inner)) catalog.drop(inner.id);
   }
 
@@ -149,6 +171,20 @@ export class PrefixIndexes {
 
   rollBack(): void {
     this.#catalog.rollBack();
+  }
+
+  #add(claim: Claim, clock: VersionVector): void {
+    this.#deletedUntil ??= clock;
+    this.#catalog.add({
+      ...claim,
+      isWatched: claim.stage === "deletes",
+      cursor: undefined,
+      horizon: this.#deletedUntil.meet(clock),
+      versions: 0,
+      deletes: 0,
+      oldestAtMs: 0,
+      usedAtMs: this.#wallMs,
+    });
   }
 
   #sealRows(batch: PendingBatch, write: Write): void {
