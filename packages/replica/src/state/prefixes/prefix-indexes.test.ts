@@ -301,6 +301,7 @@ describe("limits", () => {
       for (const start of first === "backend" ? starts : starts.toReversed()) start();
       restart(cluster);
       remove(cluster, names("p/", 30));
+      restart(cluster);
       backend.catchUp("s1");
       expect([backend.hasGap, backend.copy.size]).toEqual([false, 10]);
     },
