@@ -19,7 +19,10 @@ import type { Plan } from "./plan.js";
 
 /** The overhead of a key beside its values, used only to limit the size of a reply. */
 const KEY_OVERHEAD_BYTES = 64;
-/** The cache takes only the first keys of a page. A long listing would push all others out. */
+/**
+ * The cache takes only the first keys of a page, and none of a first sync or a digest. A long
+ * listing would push all others out.
+ */
 const CACHED_KEYS_MAX = 256;
 /** Devices are far away, so one page for them has the keys of this many pages of a listing. */
 const DEVICE_PAGES = 4;
@@ -62,6 +65,7 @@ export class Page {
   /** The device had no keys up to this clock, so it needs none of the deletes. */
   readonly #begun: VersionVector;
   readonly #keysMax: number;
+  readonly #cachedMax: number;
   readonly #entriesMax: number;
   readonly #sentMax: number;
   /** What a hashed version counts towards these limits. */
@@ -87,6 +91,7 @@ export class Page {
     this.#isDigest = followed.wantsDigest;
     this.#begun = followed.isFirstListing ? begun : VersionVector.empty;
     this.#keysMax = Math.min(limit, keysPageMax * (device ? DEVICE_PAGES : 1));
+    this.#cachedMax = this.#isDigest || followed.isFirstListing ? 0 : CACHED_KEYS_MAX;
     this.#hashedShare = pin?.hasGap === false ? 1 / PINNED_PAGES : 1;
     const entriesMax = plan.awaited === undefined ? Infinity : AWAITING_ENTRIES_MAX;
     this.#entriesMax = Math.min(pullEntriesMax, entriesMax);
@@ -173,7 +178,7 @@ export class Page {
 
   #add(key: string): void {
     const { request } = this.#followed;
-    const isKept = !this.#isDigest && this.changes.size < CACHED_KEYS_MAX;
+    const isKept = this.changes.size < this.#cachedMax;
     const isUnmerged = isReceiptKey(key) || request.unmerged === true;
     const pinned = this.#pin?.replaced.get(key);
     const change = pinned

@@ -3,6 +3,7 @@
  *
  * @see SPEC.md R-17, R-21
  */
+import type { Dot } from "@vclock/clock";
 import type { ChangedKey, ChangesReply, ChangesRequest, Device } from "@vclock/protocol";
 import { abridged, isReceiptKey, receiptPrefix, receiptsOf } from "@vclock/protocol/internal";
 import { type Core, slowestWallMs } from "../../state/core.js";
@@ -22,19 +23,12 @@ export function deviceReply(
   reply: ChangesReply,
   more: Pick<ChangesReply, "gaps" | "digest">,
 ): ChangesReply {
-  const changes = reply.changes.filter(({ key }) => !isReceiptKey(key));
-  const ofReceipts =
-    request.wantsReceipts === true
-      ? allReceipts(core, writer)
-      : reply.changes.filter(({ key }) => isReceiptKey(key));
+  const changes: ChangedKey[] = [];
+  const changedReceipts: ChangedKey[] = [];
+  for (const each of reply.changes) (isReceiptKey(each.key) ? changedReceipts : changes).push(each);
+  const ofReceipts = request.wantsReceipts === true ? allReceipts(core, writer) : changedReceipts;
   // A digest has no parts of merged values.
-  const merged = (request.wantsDigest === true ? [] : changes).flatMap(({ key, versions }) => {
-    const hasRule = ruleFor(core.config.mergeRules ?? {}, key) !== undefined;
-    if (!hasRule && !versions.some((version) => "nodes" in version)) return [];
-    const container = core.state.durableContainer(key);
-    const stored = container.length > versions.length ? unhidden(core, container) : [];
-    return stored.length > versions.length ? [[key, stored.map(({ dot }) => dot)] as const] : [];
-  });
+  const merged = request.wantsDigest === true ? [] : mergedDots(core, changes);
   const { node, ids } = core.state.identity;
   const { type, id, next, clock, floor, server, unmerged } = reply;
   // The fields are listed, because adding some to a spread object is slow.
@@ -54,6 +48,20 @@ export function deviceReply(
     nodes: request.since === undefined ? [...new Set([node, ...ids.values()])] : undefined,
     merged: merged.length > 0 ? merged : undefined,
   });
+}
+
+/** For each key that shows fewer versions than it has, the dots of all. */
+function mergedDots(core: Core, changes: readonly ChangedKey[]): [key: string, dots: Dot[]][] {
+  const mergeRules = core.config.mergeRules ?? {};
+  const merged: [string, Dot[]][] = [];
+  for (const { key, versions } of changes) {
+    const hasRule = ruleFor(mergeRules, key) !== undefined;
+    if (!hasRule && !versions.some((version) => "nodes" in version)) continue;
+    const container = core.state.durableContainer(key);
+    const stored = container.length > versions.length ? unhidden(core, container) : [];
+    if (stored.length > versions.length) merged.push([key, stored.map(({ dot }) => dot)]);
+  }
+  return merged;
 }
 
 /** A writer has one key in a cluster, and at most one for each part in a site. */
