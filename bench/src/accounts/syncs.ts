@@ -33,6 +33,15 @@ export class Syncs {
     );
   }
 
+  /** With the same user each time, the caches would have the data. */
+  firstInTurn(users: readonly User[]): Promise<Rounds[]> {
+    return this.#inRounds("first syncs, one after the other", () =>
+      this.#onEach(users, async (host) => {
+        for (const user of users) await host.syncNew([user]);
+      }),
+    );
+  }
+
   /** The users must have synced before. */
   afterChanges(users: readonly User[], elsewhere: Elsewhere): Promise<Rounds[]> {
     return this.#inRounds("returns after changes", async () => {

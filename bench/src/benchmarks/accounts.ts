@@ -19,7 +19,7 @@ const SYNCS_BESIDE_WRITE = 4;
 export const accounts: Benchmark = {
   name: "accounts",
   title: "What one device costs the server",
-  method: `One server. Each account has ${SPACES_PER_USER} spaces, and all were written in turns. The devices are those of \`day\` that keep no copy. CPU time is the server's, for one device, and includes its connection. ${FULL.together} devices return at once, after ${ABSENCE.edits} edits and ${ABSENCE.deletes} deletes in each account. Meanwhile, another account has had ${figure(FULL.written)} keys written and ${figure(FULL.deleted)} deleted. CouchDB has a database of one shard for each space, checks no permissions, and does not busy-wait. Its devices pull with \`_changes\` and \`_bulk_get\`, in batches of 1,000, and store no checkpoints on the server.`,
+  method: `One server. Each account has ${SPACES_PER_USER} spaces, and all were written in turns. The devices are those of \`day\` that keep no copy. CPU time is the server's, for one device, and includes its connection. The first syncs are those of the same ${FULL.together} accounts, one after the other or all at once. ${FULL.together} devices return at once, after ${ABSENCE.edits} edits and ${ABSENCE.deletes} deletes in each account. Meanwhile, another account has had ${figure(FULL.written)} keys written and ${figure(FULL.deleted)} deleted. CouchDB has a database of one shard for each space, checks no permissions, and does not busy-wait. Its devices pull with \`_changes\` and \`_bulk_get\`, in batches of 1,000, and store no checkpoints on the server.`,
   run: async (run) => {
     const { settings, workspace, progress } = run;
     const { tasksPerSpace, together, ...scale } = settings.quick ? QUICK : FULL;
@@ -53,7 +53,7 @@ async function measure(
   const users = company.users.slice(0, scale.together);
   const syncs = new Syncs(run, company, [ours, ...others]);
   const together = await syncs.first(users);
-  const alone = await syncs.first(users.slice(0, 1));
+  const alone = await syncs.firstInTurn(users);
   const syncFew = (): Promise<void> => ours.syncNew(users.slice(0, SYNCS_BESIDE_WRITE));
   const waits = await inRounds(run, "writes beside first syncs", () =>
     ours.longestWriteMs(company.users.at(-1) as User, syncFew),
@@ -61,7 +61,7 @@ async function measure(
   const changed = await syncs.afterChanges(users, scale);
   const ownSyncs = new Syncs(run, company, [ours]);
   const restarted = await ownSyncs.afterRestart(users, ours.restart);
-  const earlier = company.users.slice(users.length, 2 * users.length);
+  const earlier = company.users.slice(users.length, -1);
   const warm = await ownSyncs.afterRestart(users, async () => {
     await ours.restart();
     await ours.syncAgain(earlier);
