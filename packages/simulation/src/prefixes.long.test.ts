@@ -94,6 +94,10 @@ it.each([710223n, 710469n])("a wait may time out at an earlier cut (seed %s)", (
   expect(simulatePrefixes(seed, false).violation?.message).toBeUndefined();
 });
 
+it.each([78100339n, 78100612n])("a follower may still wait after healing (seed %s)", (seed) => {
+  expect(simulatePrefixes(seed, false).violation?.message).toBeUndefined();
+});
+
 describe.each([
   ["a cluster", false],
   ["sites", true],

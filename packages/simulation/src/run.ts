@@ -11,6 +11,7 @@ import { Safety } from "./checks/safety.js";
 import { checkSmallDisks } from "./checks/small-disk.js";
 import { checkSustainedLoad } from "./checks/sustained-load.js";
 import { SimulatedCluster } from "./cluster/cluster.js";
+import { FOLLOW_TIMEOUT_MS } from "./cluster/followers.js";
 import { heal, outlast, settle } from "./cluster/heal.js";
 import { perform } from "./cluster/perform.js";
 import { LEASE } from "./cluster/requests.js";
@@ -110,6 +111,10 @@ function followFinally(cluster: SimulatedCluster): void {
       settle(cluster);
     }
   }
+  // A follower that has seen a lost disk's update waits for it, and may fill a tight request limit.
+  if (!cluster.followers.isAnyWaiting) return;
+  cluster.pass(FOLLOW_TIMEOUT_MS);
+  heal(cluster);
 }
 
 /** Reads every key at every server, for the history. */

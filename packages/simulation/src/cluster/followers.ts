@@ -60,7 +60,7 @@ export interface Notification extends Following {
 
 /** Other clients have lower handles. */
 const HANDLES_FROM = 1_000_000_000;
-const TIMEOUT_MS = 1_000;
+export const FOLLOW_TIMEOUT_MS = 1_000;
 
 export class Followers {
   readonly #followers = new Map<string, Follower>();
@@ -69,6 +69,10 @@ export class Followers {
 
   get names(): readonly string[] {
     return [...this.#followers.keys()];
+  }
+
+  get isAnyWaiting(): boolean {
+    return this.#asked.size > 0;
   }
 
   /** Makes the request of an action; `undefined` while the client waits for an earlier answer. */
@@ -90,8 +94,8 @@ export class Followers {
       since,
       session,
       limit: Math.max(1, limit),
-      waitMs: limit % 2 === 0 ? 0 : TIMEOUT_MS / 2,
-      timeoutMs: TIMEOUT_MS,
+      waitMs: limit % 2 === 0 ? 0 : FOLLOW_TIMEOUT_MS / 2,
+      timeoutMs: FOLLOW_TIMEOUT_MS,
       ...(action.asks === "digest" && follower.mayCompare && digestFields(follower)),
     };
     const following = { handle, label, follower, request };
