@@ -17,7 +17,7 @@ import {
 } from "@vclock/protocol/internal";
 import { firstWhere } from "../../first-where.js";
 import type { Core } from "../../state/core.js";
-import type { Head } from "../../state/prefixes/head.js";
+import type { Claim, Head } from "../../state/prefixes/head.js";
 import { isEndUser } from "../../state/prefixes/limits.js";
 import type { WaitingRequest } from "../waiting-request.js";
 
@@ -92,19 +92,20 @@ export class Followed {
    * update nothing.
    */
   register(): void {
-    const { device, since, pattern } = this.request;
+    const { device, since, waitMs, pattern } = this.request;
+    const isWatched = waitMs > 0 || pattern !== undefined;
     if (device !== undefined) {
       if (since !== undefined) this.indexVersions();
-    } else if (this.#willReturn()) {
+    } else if (isWatched || this.#mayBePoll()) {
       // Each pattern is one more copy of the deletes, even of keys that its user may not see.
       const isOwnIndex =
         pattern !== undefined && !isEndUser(this.user) && !!parseRecordPattern(pattern);
-      this.#index("deletes", isOwnIndex ? pattern : undefined);
+      this.#index({ stage: "deletes", isWatched, pattern: isOwnIndex ? pattern : undefined });
     }
   }
 
   indexVersions(): void {
-    this.#index("building", undefined);
+    this.#index({ stage: "building", isWatched: false });
   }
 
   /**
@@ -130,19 +131,19 @@ export class Followed {
 
   /**
    * A job that polls starts from the beginning, or comes back after a long time. A listing that
-   * only corrects its page does neither, and must not use up its user's indexes.
+   * only corrects its page does neither.
    */
-  #willReturn(): boolean {
-    const { since, waitMs, pattern } = this.request;
-    if (waitMs > 0 || pattern !== undefined) return true;
+  #mayBePoll(): boolean {
+    const { since } = this.request;
     const { horizon } = this.#core.state.forgotten;
     return since !== undefined && (since.size === 0 || !since.dominates(horizon));
   }
 
-  #index(stage: "deletes" | "building", pattern: string | undefined): void {
+  #index(claim: Omit<Claim, "prefix" | "owner">): void {
     const { indexes, durable } = this.#core.state;
     for (const prefix of this.prefixes)
-      if (!isPresence(prefix)) indexes.follow({ prefix, pattern }, stage, this.user, durable.clock);
+      if (!isPresence(prefix))
+        indexes.follow({ prefix, owner: this.user, ...claim }, durable.clock);
   }
 }
 

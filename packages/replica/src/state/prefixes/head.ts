@@ -30,7 +30,7 @@ export interface Head extends Scope {
   /** The user whose limit it counts against. */
   readonly owner: string | undefined;
   readonly stage: Stage;
-  /** Whether a client without a copy follows it. That cannot compare, so a gap costs it more. */
+  /** Whether a client without a copy relies on it. That cannot compare, so a gap costs it more. */
   readonly isWatched: boolean;
   /** The last key that the build has read. */
   readonly cursor: string | undefined;
@@ -44,13 +44,17 @@ export interface Head extends Scope {
   readonly usedAtMs: number;
 }
 
-/** What the limits need to know of an index. */
-export type Claim = Scope & Pick<Head, "owner" | "stage">;
+/** What a follower asks for, and what the limits need to know of an index. */
+export type Claim = Scope & Pick<Head, "owner" | "stage" | "isWatched">;
 
-/** Each kind has its own limits, so that Ann's watches cannot take the index of her phone. */
-export function kindOf({ pattern, stage }: Claim): "versions" | "deletes" | "pattern" {
-  if (stage !== "deletes") return "versions";
-  return pattern === undefined ? "deletes" : "pattern";
+/**
+ * Each kind has its own limits, so that Ann's exports cannot take the index of her watch, nor her
+ * watches that of her phone.
+ */
+export function kindOf(claim: Claim): "versions" | "pattern" | "watch" | "poll" {
+  if (claim.stage !== "deletes") return "versions";
+  if (claim.pattern !== undefined) return "pattern";
+  return claim.isWatched ? "watch" : "poll";
 }
 
 /** Stands for the head of a dropped index until its rows are gone. */
@@ -88,7 +92,7 @@ export function decodeHead(id: number, record: Uint8Array | undefined): Head | u
       pattern: pattern === null ? undefined : text(pattern),
       owner: owner === null ? undefined : text(owner),
       stage,
-      isWatched: watched === 1 || stage === "deletes",
+      isWatched: watched === 1,
       cursor: cursor === null ? undefined : text(cursor),
       horizon: clockFromPlain(horizon),
       versions: count(versions),

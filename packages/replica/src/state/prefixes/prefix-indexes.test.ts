@@ -307,6 +307,21 @@ describe("limits", () => {
     },
   );
 
+  it("exports neither push out the index of a watch, nor take its room", () => {
+    const cluster = new Cluster(1);
+    const follow = (prefix: string, more = {}): void => {
+      cluster.world.request("s1", changesRequest({ prefix, ...more }), "app:ann");
+      cluster.world.settle();
+    };
+    follow("a/b/c/");
+    follow("a/b/c/", WAIT);
+    for (const prefix of ["a", "a/b", ...names("jobs/", 70)]) follow(`${prefix}/`);
+    follow("orders/", WAIT);
+    const watched = indexesAt(cluster).filter(({ head }) => head.isWatched);
+    expect(watched.map(({ head }) => head.prefix)).toEqual(["a/b/c/", "orders/"]);
+    expect(prefixesAt(cluster)).toHaveLength(64 + 2);
+  });
+
   it("a user's watches take neither the index of their device, nor that of a pattern", () => {
     const cluster = new Cluster(1);
     const follow = (user: string, more: object): void => {

@@ -19,7 +19,7 @@ import type { PendingBatch } from "../pending-batch.js";
 import type { Write } from "../raw-writes.js";
 import { Catalog } from "./catalog.js";
 import { Erasure } from "./erasure.js";
-import type { Claim, Head, Scope, Stage } from "./head.js";
+import { type Claim, type Head, kindOf, type Scope } from "./head.js";
 import { addDeletes, covering } from "./kept-deletes.js";
 import {
   DAY_MS,
@@ -108,29 +108,27 @@ export class PrefixIndexes {
    * Notes that a user follows some keys, and starts their index if the limits allow it. Called
    * while no batch is in flight, and the server serves.
    *
-   * @param stage `building` if the follower needs the versions
+   * @param claim with the stage `building` if the follower needs the versions
    * @param clock the durable one
    */
-  follow(
-    scope: Scope,
-    stage: Exclude<Stage, "complete">,
-    owner: string | undefined,
-    clock: VersionVector,
-  ): void {
+  follow(claim: Claim, clock: VersionVector): void {
     if (this.#mode !== "active") return;
     const catalog = this.#catalog;
-    const head = this.touch(scope);
-    const isWatched = stage === "deletes";
-    if (head?.isWatched === false && isWatched) catalog.update(head.id, { isWatched });
-    if (head !== undefined && (head.stage !== "deletes" || isWatched)) return;
-    const claim = { ...scope, owner, stage };
-    if (fullness(catalog, claim) >= 1 || isTooDeep(catalog, claim)) {
-      this.#refusals++;
+    const head = this.touch(claim);
+    if (head !== undefined && !needsOtherKind(claim, head)) {
+      if (claim.isWatched && !head.isWatched) catalog.update(head.id, { isWatched: true });
       return;
     }
+    if (fullness(catalog, claim) >= 1 || isTooDeep(catalog, claim)) {
+      // A poll may be an export, which never returns.
+      if (kindOf(claim) !== "poll") this.#refusals++;
+      return;
+    }
+    const { owner, stage } = claim;
     if (head === undefined) this.#add(claim, clock);
-    else catalog.update(head.id, { owner, stage });
-    for (const inner of catalog.within(scope.prefix))
+    // Its earlier followers still need the deletes that it has kept.
+    else catalog.update(head.id, { owner, stage, isWatched: true });
+    for (const inner of catalog.within(claim.prefix))
       if (isTooDeep(catalog, inner)) catalog.drop(inner.id);
   }
 
@@ -177,7 +175,6 @@ export class PrefixIndexes {
     this.#deletedUntil ??= clock;
     this.#catalog.add({
       ...claim,
-      isWatched: claim.stage === "deletes",
       cursor: undefined,
       horizon: this.#deletedUntil.meet(clock),
       versions: 0,
@@ -234,4 +231,9 @@ export class PrefixIndexes {
   #around(key: string): readonly Head[] {
     return isReceiptKey(key) ? [] : this.#catalog.around(key);
   }
+}
+
+/** A poll's index can become that of a watch, and either can get versions. */
+function needsOtherKind(claim: Claim, head: Head): boolean {
+  return head.stage === "deletes" && kindOf(claim) !== "poll" && kindOf(claim) !== kindOf(head);
 }
