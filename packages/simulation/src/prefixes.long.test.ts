@@ -98,6 +98,10 @@ it.each([78100339n, 78100612n])("a follower may still wait after healing (seed %
   expect(simulatePrefixes(seed, false).violation?.message).toBeUndefined();
 });
 
+it("a follower that changes sites gets a delete that both sites have made", () => {
+  expect(simulatePrefixes(78204300n, true).violation?.message).toBeUndefined();
+});
+
 describe.each([
   ["a cluster", false],
   ["sites", true],

@@ -2,7 +2,7 @@
  * Applies the entries of logs. All workers end with the same versions, in whatever order the logs
  * reach them.
  */
-import { CausalContext, type Dot, dotsEqual } from "@vclock/clock";
+import { CausalContext, type Dot, dotsEqual, type NodeId } from "@vclock/clock";
 import type { LogChange, LogEntry } from "@vclock/protocol";
 import { reportConflict } from "../state/conflicts.js";
 import { afterOperation, type Container, dotsSeen } from "../state/container.js";
@@ -47,12 +47,12 @@ export function applyEntry(
   // An entry without changes is a fence (see `writes/batcher.ts`).
   let isNeeded = entry.changes.length === 0;
   if (isNeeded) recordBatches(state);
+  const isReported = id?.startsWith(NOTICE) === true || followsConcurrent(core, site, entry);
   for (const [at, change] of entry.changes.entries()) {
     const dot = dotOfChange(site, sequence, at);
     if (!parts.needs(change.key, dot)) continue;
     isNeeded = true;
-    if (id?.startsWith(NOTICE) === true) state.rememberDelete(dot, change.key);
-    const outcome = applyChange(core, entry, change, dot, isOwn);
+    const outcome = applyChange(core, entry, change, dot, { isOwn, isReported });
     if (outcome !== undefined) applied.push(outcome);
   }
   if (isNeeded) {
@@ -62,12 +62,25 @@ export function applyEntry(
   return applied;
 }
 
+/**
+ * Whether this worker has applied something that others may apply after the entry.
+ *
+ * If Ann and Bob delete one key at two sites, each site finds nothing for the other's delete. A
+ * follower that changes sites between two pages could pass each delete at the site that lacks it.
+ */
+function followsConcurrent({ state }: SiteCore, site: NodeId, { deps }: LogEntry): boolean {
+  for (const [node, counter] of state.open.clock)
+    if (node !== site && counter > deps.get(node)) return true;
+  return false;
+}
+
+/** @param isReported whether followers get a delete even if it finds nothing */
 function applyChange(
   core: SiteCore,
   { type, deps }: LogEntry,
   { key, value, context }: LogChange,
   dot: Dot,
-  isOwn: boolean,
+  { isOwn, isReported }: { readonly isOwn: boolean; readonly isReported: boolean },
 ): Applied | undefined {
   const { state, outbox } = core;
   const before = state.container(key);
@@ -79,9 +92,9 @@ function applyChange(
     : afterOperation(before, supersedes, value && { dot, value });
   if (!isNothing) {
     state.setContainer(key, before, container);
-    if (value === undefined) state.rememberDelete(dot, key);
     reportConflict(core, key, before, container);
   }
+  if (value === undefined && (isReported || !isNothing)) state.rememberDelete(dot, key);
   if (!isOwn) {
     outbox.event({ type: "applied", key, dot });
     return undefined;
