@@ -45,7 +45,8 @@ export class Followed {
     const { device, pattern } = this.request;
     this.prefixes = outermost(prefixesOf(this.request));
     this.receipts = device === undefined ? [] : [receiptPrefix(device.writer)];
-    this.#matches = patternFilter(pattern);
+    // A device takes the clock of a reply for its context, so it must get every key.
+    this.#matches = patternFilter(device === undefined ? pattern : undefined);
   }
 
   /** Whether the request is a page of a device's first listing of its prefixes. */
@@ -139,11 +140,12 @@ export class Followed {
     return since !== undefined && (since.size === 0 || !since.dominates(horizon));
   }
 
-  #index(claim: Omit<Claim, "prefix" | "owner">): void {
+  #index(claim: Omit<Claim, "prefix" | "owner" | "isCopied">): void {
+    const isCopied = this.request.device !== undefined;
     const { indexes, durable } = this.#core.state;
     for (const prefix of this.prefixes)
       if (!isPresence(prefix))
-        indexes.follow({ prefix, owner: this.user, ...claim }, durable.clock);
+        indexes.follow({ prefix, owner: this.user, isCopied, ...claim }, durable.clock);
   }
 }
 

@@ -30,6 +30,8 @@ export interface Head extends Scope {
   /** The user whose limit it counts against. */
   readonly owner: string | undefined;
   readonly stage: Stage;
+  /** Whether a device follows it. */
+  readonly isCopied: boolean;
   /** Whether a client without a copy relies on it. That cannot compare, so a gap costs it more. */
   readonly isWatched: boolean;
   /** The last key that the build has read. */
@@ -45,16 +47,28 @@ export interface Head extends Scope {
 }
 
 /** What a follower asks for, and what the limits need to know of an index. */
-export type Claim = Scope & Pick<Head, "owner" | "stage" | "isWatched">;
+export type Claim = Scope & Pick<Head, "owner" | "stage" | "isCopied" | "isWatched">;
 
 /**
  * Each kind has its own limits, so that Ann's exports cannot take the index of her watch, nor her
- * watches that of her phone.
+ * watches that of her phone. A `scan` has the versions for a follower that is no device.
  */
-export function kindOf(claim: Claim): "versions" | "pattern" | "watch" | "poll" {
-  if (claim.stage !== "deletes") return "versions";
+export type Kind = "device" | "scan" | "pattern" | "watch" | "poll";
+
+export function kindOf(claim: Claim): Kind {
+  if (claim.stage !== "deletes") return claim.isCopied ? "device" : "scan";
   if (claim.pattern !== undefined) return "pattern";
   return claim.isWatched ? "watch" : "poll";
+}
+
+/** What an index must be for its earlier followers and a new one. */
+export function joined(head: Head, claim: Claim): Claim {
+  return {
+    ...claim,
+    stage: head.stage === "deletes" ? claim.stage : head.stage,
+    isCopied: head.isCopied || claim.isCopied,
+    isWatched: head.isWatched || claim.isWatched || head.isCopied !== claim.isCopied,
+  };
 }
 
 /** Stands for the head of a dropped index until its rows are gone. */
@@ -74,6 +88,7 @@ export function encodeHead(head: Head): Uint8Array {
     head.oldestAtMs,
     head.usedAtMs,
     Number(head.isWatched),
+    Number(head.isCopied),
   ]);
 }
 
@@ -85,13 +100,14 @@ export function decodeHead(id: number, record: Uint8Array | undefined): Head | u
     );
     const stage = format === INDEX_FORMAT ? STAGES[count(position)] : undefined;
     if (stage === undefined) return undefined;
-    const [versions, deletes, oldestAtMs, usedAtMs, watched] = numbers;
+    const [versions, deletes, oldestAtMs, usedAtMs, watched, copied] = numbers;
     return {
       id,
       prefix: text(prefix),
       pattern: pattern === null ? undefined : text(pattern),
       owner: owner === null ? undefined : text(owner),
       stage,
+      isCopied: copied === 1,
       isWatched: watched === 1,
       cursor: cursor === null ? undefined : text(cursor),
       horizon: clockFromPlain(horizon),

@@ -5,7 +5,7 @@
 import { isMemberName } from "@vclock/protocol/internal";
 import type { Tuning } from "../../config.js";
 import type { Catalog } from "./catalog.js";
-import { type Claim, type Head, kindOf } from "./head.js";
+import { type Claim, type Head, type Kind, kindOf } from "./head.js";
 
 export const DAY_MS: number = 24 * 60 * 60 * 1_000;
 export const KEPT_MS: number = 30 * DAY_MS;
@@ -15,9 +15,13 @@ const CROWDED = { fullness: 0.9, unusedMs: 2 * DAY_MS };
 
 const INDEXES_MAX = 100_000;
 /** A service, or a server without an access file, has one user for all its devices. */
-const USER_INDEXES_MAX = { endUser: 1_024, other: INDEXES_MAX / 2 };
-/** Of each kind of index that only keeps deletes. */
-const USER_WATCHES_MAX = 64;
+const USER_INDEXES_MAX: Record<Kind, { endUser: number; other: number }> = {
+  device: { endUser: 1_024, other: INDEXES_MAX / 2 },
+  scan: { endUser: 256, other: INDEXES_MAX / 4 },
+  pattern: { endUser: 64, other: 64 },
+  watch: { endUser: 64, other: 64 },
+  poll: { endUser: 64, other: 64 },
+};
 /** For each kind. A write changes every index around its key. */
 const DEPTH_MAX = 8;
 /** So one end user cannot use up the depth around the prefixes of others. */
@@ -40,8 +44,7 @@ export function isEndUser(user: string | undefined): boolean {
 
 /** How much of the room for indexes of this owner and kind is taken: 1 at the limit. */
 export function fullness(catalog: Catalog, claim: Claim): number {
-  const ofUser = USER_INDEXES_MAX[isEndUser(claim.owner) ? "endUser" : "other"];
-  const max = kindOf(claim) === "versions" ? ofUser : USER_WATCHES_MAX;
+  const max = USER_INDEXES_MAX[kindOf(claim)][isEndUser(claim.owner) ? "endUser" : "other"];
   return Math.max(catalog.heads.size / INDEXES_MAX, catalog.shareOf(claim).indexes / max);
 }
 
@@ -69,8 +72,8 @@ export function deletesMax(catalog: Catalog, head: Head, tuning: IndexTuning): n
   const isUserOver = catalog.shareOf(head).deletes > END_USER_DELETES_MAX && isEndUser(head.owner);
   if (isUserOver || catalog.deletes > ALL_DELETES_MAX) return quarter;
   const min = Math.min(DELETES_MIN, tuning.rememberedDeletesMax);
-  const factor = head.isWatched || head.stage !== "complete" ? WATCHED_FACTOR : 1;
-  return Math.max(factor * min, quarter);
+  const mayCompare = head.isCopied && !head.isWatched && head.stage === "complete";
+  return Math.max(mayCompare ? min : WATCHED_FACTOR * min, quarter);
 }
 
 /** How many keys or rows one job of upkeep reads for one batch. Requests wait meanwhile. */

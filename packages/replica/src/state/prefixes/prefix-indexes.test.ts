@@ -198,6 +198,15 @@ describe("a build", () => {
     expect(synced(cluster, "q/").copy.size).toBe(18);
   });
 
+  it("finds the version of a damaged key", () => {
+    const { cluster, world } = followed();
+    const puts = [[textKey(Table.containers, "q/3"), Uint8Array.of(0xc1)] as const];
+    restart(cluster, () => world.disk("s1").commit({ puts, deletes: [] }));
+    deviceOf(cluster, "q/").ask("s1");
+    world.settle();
+    expect(indexesAt(cluster)[1]?.head).toMatchObject({ stage: "complete", versions: 20 });
+  });
+
   it("that takes long does not let a device time out", () => {
     const { cluster, world } = followed();
     const client = deviceOf(cluster, "q/").ask("s1");
@@ -291,21 +300,23 @@ describe("limits", () => {
     expect(indexesAt(cluster)[0]?.deletes.map(({ key }) => key)).toEqual(["p/5", "p/6", "p/7"]);
   });
 
-  it.each(["backend", "device"])(
-    "a watched prefix keeps its many deletes beside a device, if the %s comes first",
-    (first) => {
-      const cluster = new Cluster(1, { rememberedDeletesMax: 1 });
-      write(cluster, names("p/", 40));
-      const backend = new Follower(cluster, "p/");
-      const starts = [() => backend.catchUp("s1", WAIT), () => synced(cluster, "p/")];
-      for (const start of first === "backend" ? starts : starts.toReversed()) start();
-      restart(cluster);
-      remove(cluster, names("p/", 30));
-      restart(cluster);
-      backend.catchUp("s1");
-      expect([backend.hasGap, backend.copy.size]).toEqual([false, 10]);
-    },
-  );
+  it.each([
+    ["watch", "backend", WAIT],
+    ["watch", "device", WAIT],
+    ["poll", "backend", {}],
+    ["poll", "device", {}],
+  ])("a %s keeps its many deletes beside a device, if the %s comes first", (_, first, more) => {
+    const cluster = new Cluster(1, { rememberedDeletesMax: 1 });
+    write(cluster, names("p/", 40));
+    const backend = new Follower(cluster, "p/");
+    const starts = [() => backend.catchUp("s1", more), () => synced(cluster, "p/")];
+    for (const start of first === "backend" ? starts : starts.toReversed()) start();
+    restart(cluster);
+    remove(cluster, names("p/", 30));
+    restart(cluster);
+    backend.catchUp("s1");
+    expect([backend.hasGap, backend.copy.size]).toEqual([false, 10]);
+  });
 
   it("exports neither push out the index of a watch, nor take its room", () => {
     const cluster = new Cluster(1);
@@ -321,6 +332,21 @@ describe("limits", () => {
     expect(watched.map(({ head }) => head.prefix)).toEqual(["a/b/c/", "orders/"]);
     expect(prefixesAt(cluster)).toHaveLength(64 + 2);
   });
+
+  it.each(["toSorted", "toReversed"] as const)(
+    "exports that need the versions leave a device its index (%s)",
+    (order) => {
+      const { cluster, world } = followed();
+      write(cluster, names("a/b/c/", 10));
+      for (const prefix of ["a/", "a/b/", "a/b/c/"][order]()) {
+        const device = prefix === "a/b/c/" ? { writer: "phone", prefixes: [] } : undefined;
+        world.request("s1", changesRequest({ prefix, device }), "app:ann");
+        world.settle();
+        restart(cluster);
+      }
+      expect(indexesAt(cluster).map(({ head }) => head.versions)).toEqual([10, 10, 10, 20]);
+    },
+  );
 
   it("a user's watches take neither the index of their device, nor that of a pattern", () => {
     const cluster = new Cluster(1);

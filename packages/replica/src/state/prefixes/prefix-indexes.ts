@@ -19,7 +19,7 @@ import type { PendingBatch } from "../pending-batch.js";
 import type { Write } from "../raw-writes.js";
 import { Catalog } from "./catalog.js";
 import { Erasure } from "./erasure.js";
-import { type Claim, type Head, kindOf, type Scope } from "./head.js";
+import { type Claim, type Head, joined, kindOf, type Scope } from "./head.js";
 import { addDeletes, covering } from "./kept-deletes.js";
 import {
   DAY_MS,
@@ -108,14 +108,15 @@ export class PrefixIndexes {
    * Notes that a user follows some keys, and starts their index if the limits allow it. Called
    * while no batch is in flight, and the server serves.
    *
-   * @param claim with the stage `building` if the follower needs the versions
+   * @param asked with the stage `building` if the follower needs the versions
    * @param clock the durable one
    */
-  follow(claim: Claim, clock: VersionVector): void {
+  follow(asked: Claim, clock: VersionVector): void {
     if (this.#mode !== "active") return;
     const catalog = this.#catalog;
-    const head = this.touch(claim);
-    if (head !== undefined && !needsOtherKind(claim, head)) {
+    const head = this.touch(asked);
+    const claim = head === undefined ? asked : joined(head, asked);
+    if (head !== undefined && kindOf(claim) === kindOf(head)) {
       if (claim.isWatched && !head.isWatched) catalog.update(head.id, { isWatched: true });
       return;
     }
@@ -124,10 +125,8 @@ export class PrefixIndexes {
       if (kindOf(claim) !== "poll") this.#refusals++;
       return;
     }
-    const { owner, stage } = claim;
     if (head === undefined) this.#add(claim, clock);
-    // Its earlier followers still need the deletes that it has kept.
-    else catalog.update(head.id, { owner, stage, isWatched: true });
+    else catalog.update(head.id, claim);
     for (const inner of catalog.within(claim.prefix))
       if (isTooDeep(catalog, inner)) catalog.drop(inner.id);
   }
@@ -231,9 +230,4 @@ export class PrefixIndexes {
   #around(key: string): readonly Head[] {
     return isReceiptKey(key) ? [] : this.#catalog.around(key);
   }
-}
-
-/** A poll's index can become that of a watch, and either can get versions. */
-function needsOtherKind(claim: Claim, head: Head): boolean {
-  return head.stage === "deletes" && kindOf(claim) !== "poll" && kindOf(claim) !== kindOf(head);
 }
