@@ -13,7 +13,7 @@ import type { Admission } from "../clients/admission.js";
 import { LocalClient } from "../clients/local-client.js";
 import { type Holder, PATIENCE_MS, SMALL_BYTES } from "../clients/memory-budget.js";
 import { type Ask, Operations, type ReplyOf, type Unnumbered } from "../clients/operations.js";
-import { HttpError } from "./http-error.js";
+import { cancelled, HttpError } from "./http-error.js";
 
 /**
  * How long the writes of a fully received request continue after the client disconnects. Some
@@ -232,8 +232,4 @@ function newestOf(
   let newest = session;
   for (const context of contexts) newest = context.ceiling().merge(newest ?? context.cut);
   return newest;
-}
-
-function cancelled(): HttpError {
-  return new HttpError(503, "stopped", "the request was cancelled");
 }

@@ -66,3 +66,7 @@ export class HttpError extends ServerError {
     return new HttpError(status, code, message, details);
   }
 }
+
+export function cancelled(): HttpError {
+  return new HttpError(503, "stopped", "the request was cancelled");
+}

@@ -108,7 +108,7 @@ async function list(
         delimiters === undefined
           ? undefined
           : async (): Promise<Level> =>
-              (level = await readLevel(known, unfiltered, {
+              (level = await readLevel(known, client, unfiltered, {
                 ...asked,
                 braces,
                 delimiters: checkDelimiters(delimiters),
@@ -174,13 +174,14 @@ function entryDocument(user: User, { key, versions, context }: KeyValues): objec
 /** @throws HttpError */
 async function readLevel(
   known: KnownKeys,
+  client: Call["client"],
   { user, findLeft }: Unfiltered,
   request: LevelRequest,
 ): Promise<Level> {
   const { prefix } = request;
   const parts = visibleParts(user, "list", prefix);
   if (parts.length === 0) throw HttpError.notAllowed(user, denial(user, "list", prefix));
-  const all = await known.read(parts);
+  const all = await known.read(parts, client);
   if (user.spaces === undefined) return levelOf(all, request);
   const leftSpaceOf = await findLeft(all.keys, []);
   const shown = (keys: readonly string[]) => keys.filter((key) => leftSpaceOf(key) === undefined);

@@ -67,3 +67,13 @@ it("limits only the keys that a request is about", async () => {
   const conflicts = new KnownKeys(store.ask, { keysMax: 150, conflictsOnly: true });
   expect((await conflicts.read([""])).keys).toEqual(["c/007"]);
 });
+
+it("gives up a long search for conflicts when its client has left", async () => {
+  const store = new FakeKeys(numbered("a/", 9_000));
+  const conflicts = new KnownKeys(store.ask, { keysMax: 2_000, conflictsOnly: true });
+  await expect(conflicts.read([""], { isClosed: true })).rejects.toMatchObject({
+    reason: "stopped",
+  });
+  expect(store.reads).toBe(3_000);
+  expect((await conflicts.read([""], { isClosed: false })).keys).toEqual([]);
+});

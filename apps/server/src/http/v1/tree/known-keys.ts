@@ -8,7 +8,7 @@
 import type { VersionVector } from "@vclock/clock";
 import type { ChangesReply, KeyEntry, KeysReply } from "@vclock/protocol";
 import type { Ask } from "../../../clients/operations.js";
-import { HttpError } from "../../http-error.js";
+import { cancelled, HttpError } from "../../http-error.js";
 import { TIMEOUT_MS } from "../parameters.js";
 import { applyChanges, joinKeys, type SortedKeys, sortKeys, within } from "./sorted-keys.js";
 
@@ -27,6 +27,10 @@ interface Listing {
   readonly names: SortedKeys;
   /** The clock up to which it has all changes. */
   readonly seen: VersionVector;
+}
+
+interface Asker {
+  readonly isClosed: boolean;
 }
 
 interface KnownKeysOptions {
@@ -56,11 +60,11 @@ export class KnownKeys {
    * @param prefixes none within another
    * @throws HttpError if there are too many
    */
-  async read(prefixes: readonly string[]): Promise<SortedKeys> {
+  async read(prefixes: readonly string[], asker?: Asker): Promise<SortedKeys> {
     const parts: SortedKeys[] = [];
     let count = 0;
     for (const prefix of prefixes.toSorted()) {
-      const part = await this.#readPrefix(prefix);
+      const part = await this.#readPrefix(prefix, asker);
       count += part.keys.length;
       this.#checkCount(count);
       parts.push(part);
@@ -68,35 +72,39 @@ export class KnownKeys {
     return joinKeys(parts);
   }
 
-  async #readPrefix(prefix: string): Promise<SortedKeys> {
+  async #readPrefix(prefix: string, asker?: Asker): Promise<SortedKeys> {
     if (!this.#cache.has(prefix)) {
       const { keys, after } = await this.#page(prefix, undefined);
       if (after === undefined) return sortKeys(keys);
     }
-    const work = this.#working.then(() => this.#readCached(prefix));
+    const work = this.#working.then(() => this.#readCached(prefix, asker));
     // Without its result, which would stay in memory.
     this.#working = work.then(ignore, ignore);
     return work;
   }
 
-  async #readCached(prefix: string): Promise<SortedKeys> {
+  async #readCached(prefix: string, asker?: Asker): Promise<SortedKeys> {
     const around = [...this.#cache.values()].find((each) => prefix.startsWith(each.prefix));
-    if (around === undefined) return this.#list(prefix);
+    if (around === undefined) return this.#list(prefix, asker);
     // If it cannot be updated, it must not be tried again.
     this.#forget(around.prefix);
     const current = await this.#follow(around);
-    if (current === undefined) return this.#list(prefix);
+    if (current === undefined) return this.#list(prefix, asker);
     this.#keep(current);
     return within(current.names, prefix);
   }
 
-  async #list(prefix: string): Promise<SortedKeys> {
+  async #list(prefix: string, asker?: Asker): Promise<SortedKeys> {
     const { next: seen, server } = await this.#changes(prefix, undefined);
     const keys: string[] = [];
     const conflicts: KeyEntry[] = [];
     let isOwn = true;
     let after: string | undefined;
+    let pages = 0;
     do {
+      // A shorter listing is finished for the next attempt. A search for conflicts has no bound.
+      if (++pages * LIMIT > this.#keysMax && this.#conflictsOnly && asker?.isClosed === true)
+        throw cancelled();
       const page = await this.#page(prefix, after);
       for (const entry of page.keys) {
         keys.push(entry.key);
