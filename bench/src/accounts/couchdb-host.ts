@@ -16,6 +16,10 @@ interface Changes {
   readonly pending: number;
 }
 
+interface Documents {
+  readonly results: readonly { docs: readonly { ok?: object }[] }[];
+}
+
 export async function fillCouchDb(server: CouchDb, company: Company): Promise<Host> {
   const databases: Database[] = [];
   for (const { number } of company.spaces)
@@ -62,9 +66,15 @@ class Database {
     const query = `style=all_docs&limit=${BATCH}&seq_interval=${BATCH}&since=${since}`;
     const page = await this.#ask<Changes>(`_changes?${query}`);
     const docs = page.results.flatMap(({ id, changes }) => changes.map(({ rev }) => ({ id, rev })));
-    if (docs.length > 0) await this.#ask("_bulk_get?revs=true&latest=true", { docs });
+    if (docs.length > 0) await this.#fetch(docs);
     this.#checkpoint = page.last_seq;
     if (page.pending > 0) await this.pull();
+  }
+
+  async #fetch(docs: readonly object[]): Promise<void> {
+    const { results } = await this.#ask<Documents>("_bulk_get?revs=true&latest=true", { docs });
+    const found = results.filter((result) => result.docs[0]?.ok !== undefined);
+    if (found.length < docs.length) throw new Error("CouchDB has left out documents");
   }
 
   async #ask<Reply>(path: string, body?: object): Promise<Reply> {
