@@ -29,7 +29,7 @@ export * from "./legacy/older-readers.js";
 export * from "./messages/capabilities.js";
 export * from "./connection/websocket.js";
 export * from "./connection/jwt.js";
-export { hasPrefix, isWithin, sharedLength, unsplit } from "./base/key-prefix.js";
+export { hasPrefix, isWithin, sharedLength, unsplit, withinTest } from "./base/key-prefix.js";
 export { isEqual } from "./base/is-equal.js";
 export { placeholderIn } from "./base/placeholder.js";
 export {

@@ -68,16 +68,6 @@ export function may(user: User, permission: KeyPermission, key: string): boolean
 }
 
 /**
- * Like {@link may}, for many keys. A device has a prefix for each of its spaces, but these have
- * only a few lengths, so a key takes a few lookups.
- */
-export function watchableBy({ watch }: User): (key: string) => boolean {
-  const prefixes = new Set(watch);
-  const lengths = [...new Set(watch.map(({ length }) => length))];
-  return (key) => lengths.some((length) => prefixes.has(key.slice(0, length)));
-}
-
-/**
  * The parts of a range of keys that a user may see: prefixes in the order of their UTF-8 bytes,
  * none within another.
  *

@@ -24,9 +24,10 @@ import {
   isWrite,
   prefixesOf,
   sharedLength,
+  withinTest,
 } from "@vclock/protocol/internal";
 import { isAllowed, type Need, REQUEST_NEEDS } from "./rules.js";
-import { compareKeys, may, type User, visibleParts, watchableBy } from "./user.js";
+import { compareKeys, may, type User, visibleParts } from "./user.js";
 
 const ACTIONS: Readonly<Record<Need, string>> = {
   nothing: "connect",
@@ -65,7 +66,7 @@ export function whyDenied(user: User, request: ClientRequest): string | undefine
   if (!("prefix" in request)) return isAllowed(user, need) ? undefined : denial(user, need);
   if (request.type === "changes" && request.device !== undefined) {
     // A device uses the reply's clock as its context, so it must see every key that it follows.
-    const mayWatch = watchableBy(user);
+    const mayWatch = withinTest(user.watch);
     const partial = prefixesOf(request).find((each) => !mayWatch(each));
     return partial === undefined ? undefined : denial(user, need, partial);
   }
@@ -127,7 +128,7 @@ export function visible(
   if (reply.type === "changesReply") {
     // A device compares digests with the server, so it needs every key.
     const { prefix, device } = request as ChangesRequest;
-    const mayWatch = watchableBy(user);
+    const mayWatch = withinTest(user.watch);
     const changes = reply.changes.filter(
       ({ key }) => mayWatch(key) && (device !== undefined || !isUnlisted(key, prefix)),
     );

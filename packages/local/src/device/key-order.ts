@@ -29,13 +29,6 @@ export function beforeTest(key: string): (other: string) => boolean {
   return HIGH.test(key) ? (other) => compareKeys(other, key) < 0 : (other) => other < key;
 }
 
-/** Like `isWithin`, for many keys. The prefixes of spaces are many, but have few lengths. */
-export function withinTest(prefixes: readonly string[]): (key: string) => boolean {
-  const all = new Set(prefixes);
-  const lengths = [...new Set(prefixes.map(({ length }) => length))];
-  return (key) => lengths.some((length) => all.has(key.slice(0, length)));
-}
-
 export function byKey(a: Pair<unknown>, b: Pair<unknown>): number {
   return compareKeys(a[0], b[0]);
 }

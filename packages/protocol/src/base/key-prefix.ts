@@ -10,6 +10,13 @@ export function isWithin(prefixes: readonly string[], key: string): boolean {
   return prefixes.some((prefix) => hasPrefix(key, prefix));
 }
 
+/** Like {@link isWithin}, for many keys. The prefixes of spaces are many, but have few lengths. */
+export function withinTest(prefixes: readonly string[]): (key: string) => boolean {
+  const all = new Set(prefixes);
+  const lengths = [...new Set(prefixes.map(({ length }) => length))];
+  return (key) => lengths.some((length) => all.has(key.slice(0, length)));
+}
+
 /** The length of the start that two keys have in common. It never ends within a character. */
 export function sharedLength(a: string, b: string): number {
   const lengthMax = Math.min(a.length, b.length);

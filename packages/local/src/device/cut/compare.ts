@@ -7,8 +7,7 @@ import {
   type NodeId,
   VersionVector,
 } from "@vclock/clock";
-import { fingerprintOfValue, isWithin } from "@vclock/protocol/internal";
-import { withinTest } from "../key-order.js";
+import { fingerprintOfValue, isWithin, withinTest } from "@vclock/protocol/internal";
 import { listPaused, pausedAt } from "../paused.js";
 import type { StoredVersion, StateChanges } from "../state.js";
 import { dotsOf, hasExpired, isSameValue } from "../view.js";

@@ -1,10 +1,10 @@
 /** Makes a complete pull the device's cut, in one step. @see SPEC.md D-4, D-5, D-10 */
 import { CausalContext, type Dot, dotsEqual, VersionVector } from "@vclock/clock";
 import type { Receipt } from "@vclock/protocol";
-import { isWithin, type Partitioning } from "@vclock/protocol/internal";
+import { isWithin, type Partitioning, withinTest } from "@vclock/protocol/internal";
 import { assert } from "../assert.js";
 import { checkFilesAfterPull } from "../files/uploaded.js";
-import { type Pair, withinTest } from "../key-order.js";
+import type { Pair } from "../key-order.js";
 import { listActivePrefixes, timeOf } from "../meta.js";
 import { noticeRestore, type RestoreEvidence } from "../outbox/restore.js";
 import { edit } from "../outbox/edit.js";

@@ -1,9 +1,14 @@
 /** The versions that a pull has collected, on top of the device's cut. @see SPEC.md D-5 */
 import { type Dot, dotsEqual } from "@vclock/clock";
 import type { ChangesReply, Slice, Value, Version } from "@vclock/protocol";
-import { fingerprintOfValue, isWithin, type Stub, stubOf } from "@vclock/protocol/internal";
+import {
+  fingerprintOfValue,
+  isWithin,
+  type Stub,
+  stubOf,
+  withinTest,
+} from "@vclock/protocol/internal";
 import { assert } from "../assert.js";
-import { withinTest } from "../key-order.js";
 import type { StoredVersion, Source } from "../state.js";
 import { isSameValue } from "../view.js";
 
