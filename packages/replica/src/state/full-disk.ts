@@ -11,7 +11,7 @@ import type { Batch } from "../store.js";
 /** The pause after a refused batch. Without it, the process would be busy with writes that fail. */
 const RETRY_MS = 50;
 const PROBE_MS = 1_000;
-/** Clients get the last room of a disk: a build would fill it again, and fail their writes. */
+/** Clients get the last room of a disk: indexes would fill it again, and fail their writes. */
 const INDEX_PAUSE_MS = 30_000;
 
 export class FullDisk {
@@ -62,15 +62,15 @@ export class FullDisk {
   /** Sets what the prefix indexes may write. Called while no batch is in flight. */
   tickIndexes(): void {
     const { state, phase, nowMs } = this.#core;
-    const mode = phase === "serving" && nowMs >= this.#indexAtMs ? "active" : "passive";
-    state.indexes.tick(this.#isFull ? "frugal" : mode, wallMs(this.#core));
+    const isTight = this.#isFull || nowMs < this.#indexAtMs;
+    const mode = phase === "serving" ? "active" : "passive";
+    state.indexes.tick(isTight ? "frugal" : mode, wallMs(this.#core));
   }
 
   /** A batch was refused, and its changes are lost. */
   refused(): void {
     const { nowMs, outbox, tuning } = this.#core;
     this.#retryAtMs = nowMs + RETRY_MS;
-    this.#indexAtMs = nowMs + INDEX_PAUSE_MS;
     this.#isStuck = nowMs < this.#doubtUntilMs;
     // By then, a pull that was refused has been tried again.
     this.#doubtUntilMs = nowMs + tuning.pullTimeoutMs + PROBE_MS;
@@ -104,6 +104,7 @@ export class FullDisk {
     this.#probeAtMs = nowMs + PROBE_MS;
     return state.probe(() => {
       this.#isFull = false;
+      this.#indexAtMs = nowMs + INDEX_PAUSE_MS;
       this.#core.outbox.note("info", "the disk has room again");
     });
   }

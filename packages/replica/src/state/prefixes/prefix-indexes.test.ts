@@ -224,6 +224,7 @@ describe("a build", () => {
     expect(world.answer(client)?.type).toBe("changesReply");
     expect(synced(cluster, "q/").copy.size).toBe(20);
     expect(prefixesAt(cluster)).toEqual(["p/"]);
+    world.pass(1_000);
     passDays(cluster, 1);
     synced(cluster, "q/");
     expect(prefixesAt(cluster)).toEqual(["p/", "q/"]);
@@ -231,6 +232,22 @@ describe("a build", () => {
 });
 
 describe("an index is built again", () => {
+  it.each([0, 5_000])("after a clean-up, %i ms after the disk was full", (laterMs) => {
+    const { cluster, world, device } = followed();
+    write(cluster, names("p/", 100));
+    synced(cluster, "q/");
+    cluster.askUpdate("s1", "r", "refused");
+    world.refuse("s1");
+    world.pass(laterMs);
+    remove(cluster, names("p/", 90));
+    world.heal(3);
+    expect(prefixesAt(cluster)).toEqual(["q/"]);
+    restart(cluster);
+    device.catchUp("s1");
+    expect(device.hasGap).toBe(true);
+    expect(indexesAt(cluster)[0]?.head).toMatchObject({ prefix: "p/", versions: 10 });
+  });
+
   it("after an earlier release has written", () => {
     const { cluster, world, device } = followed();
     const disk = world.disk("s1");

@@ -24,6 +24,7 @@ import { addDeletes, covering } from "./kept-deletes.js";
 import {
   DAY_MS,
   deletesMax,
+  FRUGAL_CHANGES_MAX,
   fullness,
   type IndexTuning,
   isTooDeep,
@@ -38,7 +39,8 @@ import { VersionChanges } from "./version-changes.js";
  *
  * - `active`: they may also cause writes of their own.
  * - `passive`: nothing more, as during an install.
- * - `frugal`: they keep no more deletes either, so that a delete frees room on a full disk.
+ * - `frugal`: they keep no more deletes either, and give way to a large batch. So a clean-up fits
+ *   on a full disk, and frees room.
  */
 export type Mode = "active" | "passive" | "frugal";
 
@@ -184,6 +186,7 @@ export class PrefixIndexes {
   }
 
   #sealRows(batch: PendingBatch, write: Write): void {
+    if (this.#mode === "frugal") this.#giveWay(batch);
     const deletes = batch.deletes.remembered();
     const erased = deletes.flatMap(({ key }) => erasedNameOf(key) ?? []);
     const versions = new VersionChanges();
@@ -194,6 +197,14 @@ export class PrefixIndexes {
         if (stage !== "deletes") versions.replace(id, key, before, after);
     versions.seal(this.#store, this.#catalog, rowSize(this.#tuning), write);
     if (deletes.length > 0) this.#keep(deletes, write);
+  }
+
+  /** Each changed key may rewrite a row, which takes far more room than its delete. */
+  #giveWay({ containers }: PendingBatch): void {
+    const changed = [...containers.keys()]
+      .flatMap((key) => this.#around(key))
+      .filter(({ stage }) => stage !== "deletes");
+    if (changed.length > FRUGAL_CHANGES_MAX) for (const { id } of changed) this.drop(id);
   }
 
   #stepUpkeep(batch: PendingBatch, versions: VersionChanges, write: Write): void {
