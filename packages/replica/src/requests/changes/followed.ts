@@ -36,6 +36,7 @@ export class Followed {
   readonly receipts: readonly string[];
   readonly user: string | undefined;
   readonly #core: Core;
+  readonly #pattern: string | undefined;
   readonly #matches: (key: string) => boolean;
 
   constructor(core: Core, { request, origin }: WaitingRequest) {
@@ -46,7 +47,8 @@ export class Followed {
     this.prefixes = outermost(prefixesOf(this.request));
     this.receipts = device === undefined ? [] : [receiptPrefix(device.writer)];
     // A device takes the clock of a reply for its context, so it must get every key.
-    this.#matches = patternFilter(device === undefined ? pattern : undefined);
+    this.#pattern = device === undefined ? pattern : undefined;
+    this.#matches = patternFilter(this.#pattern);
   }
 
   /** Whether the request is a page of a device's first listing of its prefixes. */
@@ -80,7 +82,8 @@ export class Followed {
   /** The index that keeps the deletes of one of the prefixes. */
   deletesOf(prefix: string): Head | undefined {
     const { indexes } = this.#core.state;
-    const { pattern, since } = this.request;
+    const { since } = this.request;
+    const pattern = this.#pattern;
     const plain = indexes.find({ prefix });
     const narrow = pattern === undefined ? undefined : indexes.find({ prefix, pattern });
     const reachesBack = (head?: Head): boolean => !!head && since?.dominates(head.horizon) === true;

@@ -51,14 +51,15 @@ export type Claim = Scope & Pick<Head, "owner" | "stage" | "isCopied" | "isWatch
 
 /**
  * Each kind has its own limits, so that Ann's exports cannot take the index of her watch, nor her
- * watches that of her phone. A `scan` has the versions for a follower that is no device.
+ * watches that of her phone. A `scan` is a poll that needs the versions too.
  */
 export type Kind = "device" | "scan" | "pattern" | "watch" | "poll";
 
 export function kindOf(claim: Claim): Kind {
-  if (claim.stage !== "deletes") return claim.isCopied ? "device" : "scan";
+  if (claim.isCopied) return "device";
   if (claim.pattern !== undefined) return "pattern";
-  return claim.isWatched ? "watch" : "poll";
+  if (claim.isWatched) return "watch";
+  return claim.stage === "deletes" ? "poll" : "scan";
 }
 
 /** What an index must be for its earlier followers and a new one. */

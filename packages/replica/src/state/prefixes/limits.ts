@@ -34,8 +34,8 @@ const WATCHED_FACTOR = 64;
 const ALL_DELETES_MAX = 4_000_000;
 const END_USER_DELETES_MAX = 65_536;
 
-/** The rows for so many changes fit into the room that a full store keeps for deletes. */
-export const FRUGAL_CHANGES_MAX = 32;
+/** This many rows fit into the room that a full store keeps for deletes. */
+export const FRUGAL_ROWS_MAX = 32;
 
 /** The sizes follow from these, so that a simulation with tight limits reaches every case. */
 export type IndexTuning = Pick<Tuning, "applyKeysMax" | "rememberedDeletesMax">;

@@ -293,6 +293,20 @@ describe("an index is built again", () => {
   });
 });
 
+it("after a full disk, many indexes outlast updates, and go all at once for a clean-up", () => {
+  const { cluster, world } = followed();
+  const homes = names("users/", 40).map((user) => `${user}/`);
+  synced(cluster, "p/", ...homes);
+  cluster.askUpdate("s1", "r", "refused");
+  world.refuse("s1");
+  world.pass(5_000);
+  world.settle();
+  write(cluster, homes);
+  expect(prefixesAt(cluster)).toHaveLength(41);
+  remove(cluster, homes);
+  expect(prefixesAt(cluster)).toEqual([]);
+});
+
 describe("limits", () => {
   it("deletes go after 30 days, and an unused index after 90", () => {
     const { cluster, device } = followed();
@@ -350,20 +364,23 @@ describe("limits", () => {
     expect(prefixesAt(cluster)).toHaveLength(64 + 2);
   });
 
-  it.each(["toSorted", "toReversed"] as const)(
-    "exports that need the versions leave a device its index (%s)",
-    (order) => {
-      const { cluster, world } = followed();
-      write(cluster, names("a/b/c/", 10));
-      for (const prefix of ["a/", "a/b/", "a/b/c/"][order]()) {
-        const device = prefix === "a/b/c/" ? { writer: "phone", prefixes: [] } : undefined;
-        world.request("s1", changesRequest({ prefix, device }), "app:ann");
-        world.settle();
-        restart(cluster);
-      }
-      expect(indexesAt(cluster).map(({ head }) => head.versions)).toEqual([10, 10, 10, 20]);
-    },
-  );
+  const DEVICE = { device: { writer: "phone", prefixes: [] } };
+  it.each([
+    ["device", "toSorted", DEVICE],
+    ["device", "toReversed", DEVICE],
+    ["watch", "toSorted", WAIT],
+    ["watch", "toReversed", WAIT],
+  ] as const)("exports that need the versions leave a %s its index (%s)", (_, order, more) => {
+    const { cluster, world } = followed();
+    write(cluster, names("a/b/c/", 10));
+    for (const prefix of ["a/", "a/b/", "a/b/c/"][order]()) {
+      const request = changesRequest({ prefix, ...(prefix === "a/b/c/" && more) });
+      world.request("s1", request, "app:ann");
+      world.settle();
+      restart(cluster);
+    }
+    expect(indexesAt(cluster).map(({ head }) => head.versions)).toEqual([10, 10, 10, 20]);
+  });
 
   it("a user's watches take neither the index of their device, nor that of a pattern", () => {
     const cluster = new Cluster(1);

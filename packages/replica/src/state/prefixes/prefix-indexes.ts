@@ -24,7 +24,7 @@ import { addDeletes, covering } from "./kept-deletes.js";
 import {
   DAY_MS,
   deletesMax,
-  FRUGAL_CHANGES_MAX,
+  FRUGAL_ROWS_MAX,
   fullness,
   type IndexTuning,
   isTooDeep,
@@ -39,7 +39,7 @@ import { VersionChanges } from "./version-changes.js";
  *
  * - `active`: they may also cause writes of their own.
  * - `passive`: nothing more, as during an install.
- * - `frugal`: they keep no more deletes either, and give way to a large batch. So a clean-up fits
+ * - `frugal`: they keep no more deletes either, and give way to a clean-up. So that fits
  *   on a full disk, and frees room.
  */
 export type Mode = "active" | "passive" | "frugal";
@@ -119,7 +119,9 @@ export class PrefixIndexes {
     const head = this.touch(asked);
     const claim = head === undefined ? asked : joined(head, asked);
     if (head !== undefined && kindOf(claim) === kindOf(head)) {
-      if (claim.isWatched && !head.isWatched) catalog.update(head.id, { isWatched: true });
+      const { stage, isWatched } = claim;
+      if (stage !== head.stage || isWatched !== head.isWatched)
+        catalog.update(head.id, { stage, isWatched });
       return;
     }
     if (fullness(catalog, claim) >= 1 || isTooDeep(catalog, claim)) {
@@ -157,6 +159,7 @@ export class PrefixIndexes {
       catalog.dropAll();
       this.#deletedUntil = undefined;
     }
+    if (this.#mode === "frugal") this.#giveWay(batch);
     if (catalog.heads.size > 0 || this.hasWork) this.#sealRows(batch, write);
     else this.#deletedUntil = undefined;
     catalog.seal(write);
@@ -186,7 +189,6 @@ export class PrefixIndexes {
   }
 
   #sealRows(batch: PendingBatch, write: Write): void {
-    if (this.#mode === "frugal") this.#giveWay(batch);
     const deletes = batch.deletes.remembered();
     const erased = deletes.flatMap(({ key }) => erasedNameOf(key) ?? []);
     const versions = new VersionChanges();
@@ -199,12 +201,15 @@ export class PrefixIndexes {
     if (deletes.length > 0) this.#keep(deletes, write);
   }
 
-  /** Each changed key may rewrite a row, which takes far more room than its delete. */
+  /** Each deleted key may rewrite a row, which takes far more room than the delete itself. */
   #giveWay({ containers }: PendingBatch): void {
-    const changed = [...containers.keys()]
-      .flatMap((key) => this.#around(key))
+    const catalog = this.#catalog;
+    const rewritten = [...containers.values()]
+      .flatMap(({ key, after }) => (after.length === 0 ? this.#around(key) : []))
       .filter(({ stage }) => stage !== "deletes");
-    if (changed.length > FRUGAL_CHANGES_MAX) for (const { id } of changed) this.drop(id);
+    if (rewritten.length > FRUGAL_ROWS_MAX) for (const { id } of rewritten) catalog.drop(id);
+    // Each drop writes a row too, in every batch until one fits.
+    if (catalog.changed.size > FRUGAL_ROWS_MAX) catalog.dropAll();
   }
 
   #stepUpkeep(batch: PendingBatch, versions: VersionChanges, write: Write): void {
