@@ -29,7 +29,7 @@ interface Listing {
   readonly seen: VersionVector;
 }
 
-interface Asker {
+interface Client {
   readonly isClosed: boolean;
 }
 
@@ -60,11 +60,11 @@ export class KnownKeys {
    * @param prefixes none within another
    * @throws HttpError if there are too many
    */
-  async read(prefixes: readonly string[], asker?: Asker): Promise<SortedKeys> {
+  async read(prefixes: readonly string[], client?: Client): Promise<SortedKeys> {
     const parts: SortedKeys[] = [];
     let count = 0;
     for (const prefix of prefixes.toSorted()) {
-      const part = await this.#readPrefix(prefix, asker);
+      const part = await this.#readPrefix(prefix, client);
       count += part.keys.length;
       this.#checkCount(count);
       parts.push(part);
@@ -72,29 +72,29 @@ export class KnownKeys {
     return joinKeys(parts);
   }
 
-  async #readPrefix(prefix: string, asker?: Asker): Promise<SortedKeys> {
+  async #readPrefix(prefix: string, client?: Client): Promise<SortedKeys> {
     if (!this.#cache.has(prefix)) {
       const { keys, after } = await this.#page(prefix, undefined);
       if (after === undefined) return sortKeys(keys);
     }
-    const work = this.#working.then(() => this.#readCached(prefix, asker));
+    const work = this.#working.then(() => this.#readCached(prefix, client));
     // Without its result, which would stay in memory.
     this.#working = work.then(ignore, ignore);
     return work;
   }
 
-  async #readCached(prefix: string, asker?: Asker): Promise<SortedKeys> {
+  async #readCached(prefix: string, client?: Client): Promise<SortedKeys> {
     const around = [...this.#cache.values()].find((each) => prefix.startsWith(each.prefix));
-    if (around === undefined) return this.#list(prefix, asker);
+    if (around === undefined) return this.#list(prefix, client);
     // If it cannot be updated, it must not be tried again.
     this.#forget(around.prefix);
     const current = await this.#follow(around);
-    if (current === undefined) return this.#list(prefix, asker);
+    if (current === undefined) return this.#list(prefix, client);
     this.#keep(current);
     return within(current.names, prefix);
   }
 
-  async #list(prefix: string, asker?: Asker): Promise<SortedKeys> {
+  async #list(prefix: string, client?: Client): Promise<SortedKeys> {
     const { next: seen, server } = await this.#changes(prefix, undefined);
     const keys: string[] = [];
     const conflicts: KeyEntry[] = [];
@@ -103,7 +103,7 @@ export class KnownKeys {
     let pages = 0;
     do {
       // A shorter listing is finished for the next attempt. A search for conflicts has no bound.
-      if (++pages * LIMIT > this.#keysMax && this.#conflictsOnly && asker?.isClosed === true)
+      if (++pages * LIMIT > this.#keysMax && this.#conflictsOnly && client?.isClosed === true)
         throw cancelled();
       const page = await this.#page(prefix, after);
       for (const entry of page.keys) {
