@@ -12,7 +12,7 @@ import { apply, applyBatch, type Change } from "./records/write/apply.js";
 import { remove } from "./records/write/changes.js";
 import { insert } from "./records/write/insert.js";
 import { targetOfId, targetOfRecord } from "./records/write/target.js";
-import { update } from "./records/write/update.js";
+import { replace, update } from "./records/write/update.js";
 import type { Records } from "./records/collection.js";
 import type { AnyRecord } from "./records/model/decode.js";
 import type { LiveQuery } from "./records/live.js";
@@ -91,9 +91,15 @@ async function persist(
     // TanStack rolls back in silence, unless the app awaits the transaction.
     const listeners = new Set(collections.map((rows) => adapterOf(rows)?.onError ?? warn));
     for (const listener of listeners) queueMicrotask(() => listener(error as Error));
+    mutations.forEach(end);
     throw error;
   }
   for (const rows of collections) await adapterOf(rows)?.confirm(rows);
+  mutations.forEach(end);
+}
+
+function end(mutation: PendingMutation): void {
+  adapterOf(mutation.collection)?.end(mutation);
 }
 
 function adapterOf(rows: Rows): Adapter | undefined {
@@ -120,8 +126,12 @@ class Adapter {
    * the user has seen, even if a newer one has arrived under that row.
    */
   readonly #sources = new WeakMap<object, AnyRecord>();
-  /** The ids that were inserted again while TanStack still had the deleted record. */
-  readonly #reinserted = new Set<string>();
+  /**
+   * The records that TanStack had when the user deleted their rows. It keeps them until no mutation
+   * is pending, even after it was given newer ones. If Ann inserts the row again meanwhile, and
+   * sets the title that the deleted record had, that must still count as an edit.
+   */
+  readonly #deleted = new WeakSet<AnyRecord>();
   /** The source of the row in the previous call of `keyOf`. */
   #previous: AnyRecord | undefined;
 
@@ -157,19 +167,29 @@ class Adapter {
     return row.id;
   }
 
-  changeOf({ type, key, changes, modified, metadata, syncMetadata }: PendingMutation): Change {
+  changeOf(mutation: PendingMutation): Change {
+    const { type, key, changes, original, modified, metadata, syncMetadata } = mutation;
     const { table } = this.records;
-    if (type === "insert") {
-      if (this.shown.has(key as string)) this.#reinserted.add(key as string);
-      return insert(table, modified);
-    }
+    if (type === "insert") return insert(table, modified);
     // A row that was deleted and inserted again has its source only in the metadata.
     const stored = (syncMetadata as { [SOURCE]?: AnyRecord })[SOURCE];
-    const synced = this.#reinserted.has(key as string) ? undefined : stored;
+    const synced = stored && this.#deleted.has(stored) ? undefined : stored;
     const source = this.#sources.get(modified) ?? synced;
     const target = source ? targetOfRecord(source) : targetOfId(key as string);
-    if (type === "update") return update(table, target, changes);
+    if (type === "update") {
+      // TanStack merges a delete and an insert of one transaction into an update. Its changes are
+      // against the synced row, which lacks the user's pending edits.
+      const isReplaced = this.#sources.has(original) && !this.#sources.has(modified);
+      return isReplaced ? replace(table, target, modified) : update(table, target, changes);
+    }
+    if (stored !== undefined) this.#deleted.add(stored);
     return remove(table, target, (metadata as { forever?: unknown } | undefined)?.forever === true);
+  }
+
+  /** If a delete has failed, or has changed nothing, the user sees the same record again. */
+  end({ type, key }: PendingMutation): void {
+    const record = this.shown.get(key as string);
+    if (type === "delete" && record !== undefined) this.#deleted.delete(record);
   }
 
   /** Gives TanStack the stored rows, before it drops the optimistic ones. */
@@ -190,7 +210,6 @@ class Adapter {
       const before = shown.get(record.id);
       if (before === record) continue;
       shown.set(record.id, record);
-      this.#reinserted.delete(record.id);
       // A form may change the record in place, and TanStack would then miss the change of the row.
       const value = copyOf({ ...record });
       params.write({ type: before ? "update" : "insert", value, metadata: { [SOURCE]: record } });

@@ -47,7 +47,7 @@ function silencedWarnings() {
   return warn;
 }
 
-describe.each(SETUPS)("with the $version version, oneKey $oneKey", ({ db, oneKey }) => {
+describe.each(SETUPS)("with the $version version, oneKey $oneKey", ({ version, db, oneKey }) => {
   async function appOf(local: Local, options: Options = {}) {
     const cards = collection(local, "a/cards/", { schema: Card, oneKey, ...options });
     const errors: unknown[] = [];
@@ -388,6 +388,46 @@ describe.each(SETUPS)("with the $version version, oneKey $oneKey", ({ db, oneKey
     await Promise.all(mutations.map(({ isPersisted }) => isPersisted.promise));
     expect(await cards.get("1")).toEqual({ id: "1", title: "new" });
   });
+
+  test("a row that was inserted again can get the title of the deleted one", async () => {
+    const { cards, rows } = await alone({ title: "old" });
+    // While this is pending, TanStack holds back the rows that it is given.
+    let finish = () => {};
+    const slow = new Promise<void>((resolve) => (finish = resolve));
+    const other = db.createTransaction({ mutationFn: () => slow });
+    other.mutate(() => rows.insert({ id: "2", title: "other" }));
+    rows.delete("1");
+    rows.insert({ id: "1", title: "again" });
+    await eventually(() => expect(rows.utils.recordOf("1")?.title).toBe("again"));
+    const { isPersisted } = rows.update("1", (card) => void (card.title = "old"));
+    finish();
+    await isPersisted.promise;
+    expect(await cards.get("1")).toEqual({ id: "1", title: "old" });
+  });
+
+  // The lowest version refuses a delete and an insert of one row in one transaction.
+  if (version !== "lowest")
+    test("a row that is replaced after a failed delete keeps the edits that it lacks", async () => {
+      const { local, cards, rows } = await alone({ title: "old", start: 1 });
+      const schema = Card.extend({ floor: z.number().optional() });
+      const newer = collection(local, "a/cards/", { schema, oneKey });
+      await newer.update("1", { floor: 3, start: 2 });
+      await eventually(() => expect(rows.get("1")?.start).toBe(2));
+      const failing = db.createTransaction({ mutationFn: commit }).mutate(() => {
+        rows.delete("1");
+        rows.insert({ id: "2", title: 5 as never });
+      });
+      await expect(failing.isPersisted.promise).rejects.toMatchObject({ code: "VC_INVALID_VALUE" });
+
+      const replacing = db.createTransaction({ mutationFn: commit, autoCommit: false });
+      replacing.mutate(() => {
+        rows.delete("1");
+        rows.insert({ id: "1", title: "new" });
+      });
+      await cards.update("1", { assignee: "bob" });
+      await replacing.commit();
+      expect(await newer.get("1")).toEqual({ id: "1", title: "new", assignee: "bob", floor: 3 });
+    });
 
   test.each([0, 3, 30, 300])(
     "closing after %i steps stores a mutation, and reports a later one",

@@ -47,6 +47,21 @@ export function update(table: Table, target: EditTarget, given: object): Change 
   return { table, id: target.id, plan };
 }
 
+/** Like {@link update}, and removes the other fields that the user has seen. */
+export function replace(table: Table, target: EditTarget, given: object): Change {
+  const fields = fieldsOf(given);
+  const plan = async (now: Stored, tableInTransaction: Table): Promise<Plan> => {
+    const base = await target.baseIn(tableInTransaction, now);
+    const seen = [...base.named.keys()]
+      .map((name) => fieldOfName(table, name))
+      .filter((field) => base.valueOf(field) !== undefined);
+    const removals = Object.fromEntries(seen.map((field) => [field, undefined]));
+    const updates = updatesOf(table, now, base, { ...removals, ...fields });
+    return planUpdates(tableInTransaction, now, base, updates);
+  };
+  return { table, id: target.id, plan };
+}
+
 /**
  * The fields that differ from the base.
  *
