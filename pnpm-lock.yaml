@@ -219,6 +219,9 @@ catalogs:
     react-hook-form:
       specifier: 7.94.0
       version: 7.94.0
+    react-hook-form-lowest:
+      specifier: npm:react-hook-form@7.77.0
+      version: 7.77.0
     recheck:
       specifier: 4.5.0
       version: 4.5.0
@@ -1107,6 +1110,9 @@ importers:
       react-hook-form:
         specifier: 'catalog:'
         version: 7.94.0(@types/react@19.3.4)(react@19.3.1)
+      react-hook-form-lowest:
+        specifier: 'catalog:'
+        version: react-hook-form@7.77.0(react@19.3.1)
       rolldown:
         specifier: 'catalog:'
         version: 1.6.0
@@ -5154,6 +5160,12 @@ packages:
     resolution: {integrity: sha512-Y0bARz53lhEC1NMCASs0/j+faB/zqt3R8hpvg1e8+61ZVJ4UL0UdC4cBbXfZMcIuhrfgeILTLe+ZeBCavQPtKQ==}
     peerDependencies:
       react: ^19.3.1
+
+  react-hook-form@7.77.0:
+    resolution: {integrity: sha512-Sslh9YDYc0GDlWT/lxasnIduNo4v3yyvqRGvmGKUre5AFjDs/HV9/OafHGD8d+sB2yoL4UIL9L8X9i0WlZZebg==}
+    engines: {node: '>=18.0.0'}
+    peerDependencies:
+      react: ^16.8.0 || ^17 || ^18 || ^19
 
   react-hook-form@7.94.0:
     resolution: {integrity: sha512-ebG11u+E3Lu652Gvm5aoX6UjUnbXttjXfdUWMPYnrw8qzEnYHvicgruSyX0ITOxhKABm6Mzaswbe568ZUzDvEA==}
@@ -9982,6 +9994,10 @@ snapshots:
     dependencies:
       react: 19.3.1
       scheduler: 0.28.0
+
+  react-hook-form@7.77.0(react@19.3.1):
+    dependencies:
+      react: 19.3.1
 
   react-hook-form@7.94.0(@types/react@19.3.4)(react@19.3.1):
     dependencies:

@@ -80,6 +80,8 @@ catalog:
   react: 19.3.1
   react-dom: 19.3.1
   react-hook-form: 7.94.0
+  # The lowest version that useDraftForm allows.
+  react-hook-form-lowest: npm:react-hook-form@7.77.0
   recheck: 4.5.0
   reflect-metadata: ~0.2.2
   rolldown: 1.6.0
