@@ -3,6 +3,7 @@ import { spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import { readFileSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
+import { freePorts } from "@vclock/toolkit/ports";
 import { beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
 import type { DevMode, DevOptions } from "../src/mode/dev-mode.js";
 import { resetData } from "../src/mode/folder.js";
@@ -151,6 +152,38 @@ describe("the apps of a workspace", () => {
       expect(findStarted(root)?.url).toBe(web.url);
     },
   );
+
+  it("each run at their own port, and keep their rules and data in any order", async () => {
+    const root = createProject({ ...APPS, "pnpm-workspace.yaml": "" });
+    const [webPort, adminPort] = await freePorts(2);
+    const apps = [
+      { dir: join(root, "apps/web"), options: { port: webPort, rules: RULES } },
+      { dir: join(root, "apps/admin"), options: { port: adminPort, rules: {} } },
+    ];
+    const warn = vi.fn();
+    const modes = await Promise.all(apps.map(({ dir, options }) => share(dir, options, warn)));
+    expect(modes.map(({ url }) => Number(new URL(url).port))).toEqual([webPort, adminPort]);
+    expect(apps.map(({ dir }) => accessIn(dir).paths)).toEqual([["numbers/"], []]);
+    expect(warn.mock.calls).toEqual([[expect.stringContaining("its own port")]]);
+    for (const mode of modes) {
+      await (await signIn(mode.url)).update("users/ann/port", Number(new URL(mode.url).port));
+      await mode.close();
+    }
+
+    for (const { dir, options } of apps.toReversed()) {
+      const { url } = await share(dir, options);
+      expect(findStarted(dir)?.url).toBe(url);
+      expect(await (await signIn(url)).get("users/ann/port")).toBe(options.port);
+    }
+  });
+
+  it("still share after a start at a port that is in use", async () => {
+    const root = createProject({ ...APPS, "pnpm-workspace.yaml": "" });
+    const web = await share(join(root, "apps/web"));
+    const admin = join(root, "apps/admin");
+    expect(await outcomeOf(share(admin, { port: web.httpPort }))).toBe("VC_DEV_IN_USE");
+    expect((await share(admin)).url).toBe(web.url);
+  });
 
   it("keep their own options in one process", async () => {
     const root = createProject({ ...APPS, "pnpm-workspace.yaml": "" });

@@ -36,11 +36,17 @@ export const DATA = "data";
 
 /**
  * The folder for the project that `dir` is in. The packages of a workspace are one project. A
- * package keeps the data that it has from before it was part of that project.
+ * package keeps the data that it has from before it was part of that project, or because it needs
+ * a port of its own.
  */
 export function folderOf(dir: string, env: Env = process.env): string {
-  const own = folderFor(packageOf(dir), env);
+  const own = packageFolderOf(dir, env);
   return existsSync(join(own, DATA)) ? own : workspaceFolderOf(dir, env);
+}
+
+/** The folder for the data that a package does not share. */
+export function packageFolderOf(dir: string, env: Env = process.env): string {
+  return folderFor(packageOf(dir), env);
 }
 
 /** The folder that all packages of a workspace share. Outside one, that of the package. */

@@ -3,20 +3,26 @@
  *
  * The first process runs the server, and the others join it. When that process ends, one of the
  * others starts the server again, with the same data, ports and rules. Pages only reconnect.
+ *
+ * A server has one port. So an app that asks for another gets a server and data of its own.
  */
+import { existsSync, mkdirSync, rmSync } from "node:fs";
+import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { DevError } from "../errors.js";
 import type { AccessOptions } from "../server/access.js";
 import { checkMayStart, type DevMode, type DevOptions, startDevMode } from "./dev-mode.js";
-import { findRunning, usesDataIn } from "./folder.js";
+import { findRunning, inFolder, secretsFor, usesDataIn } from "./folder.js";
 import { hasOtherAccess, joinRunning } from "./joined.js";
-import { folderOf, type LastStart, workspaceFolderOf } from "./project.js";
+import { DATA, folderOf, type LastStart, packageFolderOf, workspaceFolderOf } from "./project.js";
 import { withStartLock } from "./start-lock.js";
 
 const CHECK_MS = 500;
 
 const OWN_DATA =
   "This app has its own data, so it does not share the workspace's. To delete its data and share, stop it and run in its folder: npx vc dev --reset";
+const OWN_PORT =
+  "This app has its own port and data, so it does not share the workspace's. To delete its data and share, stop it, remove its port, and run in its folder: npx vc dev --reset";
 const OTHER_ADDRESS =
   "Development mode has started again at another address. Restart this process.";
 const OTHER_ACCESS =
@@ -37,9 +43,9 @@ export async function shareDevMode(
   const folder = folderOf(dir);
   // Without the lock, it could overwrite the record of the project's own server.
   if (options.memory) return withStartLock(folder, () => startDevMode(dir, options, warn));
-  if (folder !== workspaceFolderOf(dir)) warn(OWN_DATA);
-  const place = { dir, folder, warn };
-  const part = await withStartLock(folder, () => joinOrStart(place, options));
+  const part = await withStartLock(folder, () => joinOrStart({ dir, folder, warn }, options));
+  const place = { dir, folder: part.mode.folder ?? folder, warn };
+  if (place.folder !== workspaceFolderOf(dir)) warn(options.port ? OWN_PORT : OWN_DATA);
   return new SharedMode(place, options.port, part);
 }
 
@@ -63,11 +69,15 @@ async function findShared({ dir, folder }: Place): Promise<LastStart | undefined
 
 async function joinOrStart(place: Place, options: DevOptions): Promise<Part> {
   const { dir, folder, warn } = place;
+  const own = { ...place, folder: packageFolderOf(dir) };
+  // Another process of this app may have got its own data while this one waited for the lock.
+  if (folder !== own.folder && folderOf(dir) === own.folder) return startApart(own, options);
   const running = await findShared(place);
   if (running === undefined)
     return { mode: await startDevMode(dir, options, warn), runsServer: true };
   const { port } = new URL(running.url);
   if (options.port && options.port !== Number(port)) {
+    if (folder !== own.folder) return startApart(own, options);
     const message = `Development mode already runs for this project at port ${port}, not ${options.port}. Give all apps the same port, or leave it out here, or stop process ${running.pid}.`;
     throw new DevError("VC_DEV_IN_USE", message);
   }
@@ -75,6 +85,24 @@ async function joinOrStart(place: Place, options: DevOptions): Promise<Part> {
   if (hasOtherAccess(folder, options)) warn(OTHER_ACCESS);
   mode.setAccess(options);
   return { mode, runsServer: false };
+}
+
+/** Gives an app its own data directory, by which later starts and `vc` find its folder. */
+function startApart(place: Place, options: DevOptions): Promise<Part> {
+  const { folder } = place;
+  const dataDir = join(folder, DATA);
+  return withStartLock(folder, async () => {
+    if (existsSync(dataDir)) return joinOrStart(place, options);
+    secretsFor(folder, dataDir);
+    inFolder(folder, () => mkdirSync(dataDir, { mode: 0o700 }));
+    try {
+      return await joinOrStart(place, options);
+    } catch (error) {
+      // A mistyped port must not end the sharing.
+      rmSync(dataDir, { recursive: true, force: true });
+      throw error;
+    }
+  });
 }
 
 class SharedMode implements DevMode {
