@@ -44,6 +44,62 @@ async function all(prefix: string): Promise<object[]> {
 const replace = (prefix: string, table: string, ...flags: string[]) =>
   cluster.vc("import", file(table), "--records", prefix, "--existing", "replace", ...flags);
 
+describe("a file with _id", () => {
+  const OBJECT_ID = "ObjectId(0123456789abcdef01234567)";
+  const TWICE = "_id,n\na,1\na,2";
+  const run = (prefix: string, table: string, ...flags: string[]) =>
+    cluster.vc("import", file(table), "--records", prefix, ...flags);
+
+  // The importer of 456d6ca8 has made these ids and fields.
+  it.each([
+    [
+      `_id,n\n${OBJECT_ID},1\nb,2`,
+      "00q8gcosovtklk",
+      [
+        { _id: OBJECT_ID, n: "1" },
+        { _id: "b", n: "2" },
+      ],
+    ],
+    [
+      '[{"_id":{"$oid":"a"},"n":{"$numberInt":"1"}},{"_id":"b"}]',
+      "00ro4rnd89ghe3",
+      [{ _id: { $oid: "a" }, n: { $numberInt: "1" } }, { _id: "b" }],
+    ],
+    [
+      TWICE,
+      "00k5kgrn50aon9",
+      [
+        { _id: "a", n: "1" },
+        { _id: "a", n: "2" },
+      ],
+    ],
+  ])("continues an import of 456d6ca8: %j", async (table, stem, rows) => {
+    const prefix = `${stem}/`;
+    const records = rows.map((row, at) => ({ ...row, id: `${stem}00000${at}` }));
+    await openCollection(client, prefix).insertMany(records.slice(1));
+    expect((await run(prefix, table)).stdout).toContain("1 had the same values");
+    expect((await replace(prefix, table)).stdout).toContain("2 had the same values");
+    expect(await all(prefix)).toEqual(records);
+  });
+
+  it("otherwise has its ids there, except in a copy", async () => {
+    const table = "_id,n\na,1\n,2";
+    await run("mongo/", table);
+    expect((await run("mongo/", table)).stdout).toContain("2 had the same values");
+    expect(await all("mongo/")).toMatchObject([{ n: "2" }, { id: "a", n: "1" }]);
+    expect((await run("mongo/", TWICE)).stderr).toContain('has the id "a", too');
+    await run("mongo/", table, "--copy", "2");
+    expect(await all("mongo/")).toHaveLength(4);
+  });
+});
+
+it("an import warns of a space that does not exist", async () => {
+  await client.update("spaces/{app:ann/k3}/name", "Depot");
+  const into = async (id: string) => (await replace(`spaces/{app:ann/${id}}/t/`, "id\n1")).stderr;
+  expect(await into("k3")).not.toContain("The space");
+  expect(await into("k4")).toContain("The space spaces/{app:ann/k4}/ did not exist");
+});
+
 // On macOS, .ci/install leaves LibreOffice out.
 const isMissing = programVersion("soffice") === undefined;
 const skipped = isMissing && process.platform === "linux" ? ", SKIPPED: no LibreOffice" : "";

@@ -84,21 +84,21 @@ export class Spaces {
   async #enter(space: string): Promise<Current> {
     const known = this.#states.get(space);
     if (known !== undefined) return { space, state: known, held: undefined };
-    const state = await repeated(() => this.#lookUp(space));
+    const state = await repeated(() => lookUpSpace(this.#client, space));
     if (this.#states.size < SPACES_MAX) this.#states.set(space, state);
     return { space, state, held: state === "new" ? new HeldRecords() : undefined };
   }
+}
 
-  async #lookUp(space: string): Promise<State> {
-    try {
-      // This read also makes the server catch up, before it lists.
-      if ((await this.#client.read(space + DELETED)).type !== "absent") return "deleted";
-      // Without the last slash, the prefix includes the files of the space.
-      const { done } = await this.#client.keys(space.slice(0, -1), { pageSize: 1 }).next();
-      return done === true ? "new" : "live";
-    } catch (error) {
-      if (isSdkError(error) && error.code === "VC_NOT_ALLOWED") return "unlisted";
-      throw error;
-    }
+export async function lookUpSpace(client: Access, space: string): Promise<State> {
+  try {
+    // This read also makes the server catch up, before it lists.
+    if ((await client.read(space + DELETED)).type !== "absent") return "deleted";
+    // Without the last slash, the prefix includes the files of the space.
+    const { done } = await client.keys(space.slice(0, -1), { pageSize: 1 }).next();
+    return done === true ? "new" : "live";
+  } catch (error) {
+    if (isSdkError(error) && error.code === "VC_NOT_ALLOWED") return "unlisted";
+    throw error;
   }
 }

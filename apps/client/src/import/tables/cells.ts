@@ -1,8 +1,9 @@
 /** Converts the cells of a column to its type. */
 import { UsageError } from "../../cli/errors.js";
 import { type ColumnType, parsedJson } from "../../records/column-types.js";
-import { type DateOrder, parseDate } from "../../values/dates.js";
+import { type DateOrder, hasUnknownZone, parseDate, withFullYear } from "../../values/dates.js";
 import { fromFileValue } from "../../values/json-value.js";
+import type { Notes } from "../formats/notes.js";
 import { checkExact } from "./json-tables.js";
 import { jsonOfPostgres, jsonOfPython } from "./literals.js";
 import { checkNotShortened, currencyOf, type DecimalMark, parseNumber } from "./numbers.js";
@@ -30,7 +31,11 @@ const BOOLEANS: ReadonlyMap<string, boolean> = new Map([
   ...FALSE.split(" ").map((word) => [word, false] as const),
 ]);
 
-type Parser = (text: string, conventions: Conventions) => unknown;
+const SHORT_YEARS = "Years of two digits were read as 1969 to 2068.";
+const UNKNOWN_ZONE =
+  "Some dates have text in parentheses, which was ignored, so their times are local. Write a time zone as an offset, such as (GMT+2).";
+
+type Parser = (text: string, conventions: Conventions, notes: Notes) => unknown;
 
 const PARSERS = {
   number: (text, { decimalMark }) => parseNumber(checkNotShortened(text), decimalMark),
@@ -38,9 +43,9 @@ const PARSERS = {
   "number-comma": (text) => parseNumber(text, ","),
   percent: (text, { decimalMark }) => parsePercent(text, decimalMark),
   boolean: parseBoolean,
-  date: (text, { dateOrder }) => parseDateCell(text, dateOrder),
-  "date-dmy": (text) => parseDateCell(text, "dmy"),
-  "date-mdy": (text) => parseDateCell(text, "mdy"),
+  date: (text, { dateOrder }, notes) => parseDateCell(text, dateOrder, notes),
+  "date-dmy": (text, _, notes) => parseYearLast(text, "dmy", notes),
+  "date-mdy": (text, _, notes) => parseYearLast(text, "mdy", notes),
   "date-seconds": (text) => parseTime(text, 1_000),
   "date-ms": (text) => parseTime(text, 1),
   list: parseList,
@@ -48,7 +53,7 @@ const PARSERS = {
   any: (text) => (parsedJson(text) === undefined ? text : parseJson(text)),
 } satisfies Record<Exclude<ColumnType, "string">, Parser>;
 
-export function converterOf(type: ColumnType, conventions: Conventions): Converter {
+export function converterOf(type: ColumnType, conventions: Conventions, notes: Notes): Converter {
   const isNumber = type.startsWith("number");
   const checkCurrency = currencyCheck();
   return (cell) => {
@@ -60,7 +65,7 @@ export function converterOf(type: ColumnType, conventions: Conventions): Convert
     if (type !== "list" && word === "") return undefined;
     if (type !== "any" && word.toLowerCase() === "null") return null;
     if (type !== "any" && type !== "list" && MISSING.has(word)) return undefined;
-    const value = PARSERS[type](text, conventions);
+    const value = PARSERS[type](text, conventions, notes);
     if (isNumber) checkCurrency(text);
     return value;
   };
@@ -91,11 +96,22 @@ function parseBoolean(text: string): boolean {
   throw new UsageError(`${quoted(text)} is not a boolean`, "Use true, false, yes, no, 1 or 0.");
 }
 
-function parseDateCell(text: string, order: DateOrder | undefined): Date {
+/** Only the user can say that `05.12.25` ends with its year. */
+function parseYearLast(text: string, order: DateOrder, notes: Notes): Date {
+  const full = withFullYear(text);
+  if (full === undefined || parseDate(full, order) === undefined)
+    return parseDateCell(text, order, notes);
+  notes.add(SHORT_YEARS);
+  return parseDateCell(full, order, notes);
+}
+
+function parseDateCell(text: string, order: DateOrder | undefined, notes: Notes): Date {
+  if (hasUnknownZone(text)) notes.add(UNKNOWN_ZONE);
   const ms = parseDate(text, order);
   if (ms !== undefined) return new Date(ms);
-  const isInAnOrder = (parseDate(text, "dmy") ?? parseDate(text, "mdy")) !== undefined;
-  if (isInAnOrder && order !== undefined) {
+  const full = withFullYear(text) ?? text;
+  const isInAnOrder = (parseDate(full, "dmy") ?? parseDate(full, "mdy")) !== undefined;
+  if (isInAnOrder && order !== undefined && parseDate(full, order) === undefined) {
     const first = order === "dmy" ? "day" : "month";
     throw new UsageError(`${quoted(text)} does not start with the ${first}, as this column does`);
   }

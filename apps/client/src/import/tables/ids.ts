@@ -9,10 +9,10 @@ import { fileValueOf } from "../../values/json-value.js";
 import { quoted, type Table } from "./table.js";
 
 /** `id`, or else `ID` or `Id`, or else `_id` of MongoDB. */
-export function idColumnOf({ columns }: Table): string | undefined {
+export function idColumnOf({ columns }: Table, ignoresMongo = false): string | undefined {
   if (columns.has("id")) return "id";
-  const names = [...columns.keys()];
-  return names.find((name) => /^id$/i.test(name)) ?? names.find((name) => name === "_id");
+  const ofMongo = columns.has("_id") && !ignoresMongo ? "_id" : undefined;
+  return [...columns.keys()].find((name) => /^id$/i.test(name)) ?? ofMongo;
 }
 
 /** Finds the ids that a table has twice. */

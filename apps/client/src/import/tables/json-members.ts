@@ -45,7 +45,33 @@ export function membersOf(file: Buffer): Member[] | undefined {
   return isWhole ? members : undefined;
 }
 
-/** The position of the comma or brace after the value at `start`. */
+/** The tables of a file of phpMyAdmin: `[{"type": "table", "name": "tools", "data": […]}]`. */
+export function wrappedTablesOf(file: Buffer): Member[] {
+  const tables: Member[] = [];
+  let at = skipSpace(file, 0);
+  if (characterAt(file, at) !== "[" || !file.includes('"table"')) return [];
+  let linesAbove = lineBreaksIn(file.subarray(0, at));
+  do {
+    const start = at + 1;
+    at = endOfValue(file, start);
+    const item = file.subarray(start, at);
+    const table = item.includes('"table"') ? unwrap(membersOf(item) ?? []) : undefined;
+    if (table !== undefined) tables.push({ ...table, line: linesAbove + table.line });
+    linesAbove += lineBreaksIn(item);
+  } while (characterAt(file, at) === "," && tables.length < MEMBERS_MAX);
+  return tables;
+}
+
+function unwrap(members: readonly Member[]): Member | undefined {
+  const read = (wanted: string): unknown =>
+    parsedJson(members.find(({ name }) => name === wanted)?.bytes.toString() ?? "");
+  const data = members.find(({ name, isArray }) => name === "data" && isArray);
+  if (data === undefined || read("type") !== "table") return undefined;
+  const name = read("name");
+  return typeof name === "string" ? { ...data, name } : undefined;
+}
+
+/** The position of the comma, brace or bracket after the value at `start`. */
 function endOfValue(file: Buffer, start: number): number {
   let depth = 0;
   let isInString = false;
@@ -53,7 +79,7 @@ function endOfValue(file: Buffer, start: number): number {
     const character = characterAt(file, at);
     if (character === '"') isInString = !isInString;
     else if (isInString) at += character === "\\" ? 1 : 0;
-    else if (depth === 0 && (character === "," || character === "}")) return at;
+    else if (depth === 0 && ",}]".includes(character)) return at;
     else if (character === "[" || character === "{") depth += 1;
     else if (character === "]" || character === "}") depth -= 1;
   }

@@ -7,7 +7,7 @@ import { checkLossless } from "../../values/value.js";
 import { type JsonDocument, jsonDocuments } from "../formats/json-documents.js";
 import type { Notes } from "../formats/notes.js";
 import { type Fields, invalidLine, isObject } from "../formats/record.js";
-import { type Member, membersOf } from "./json-members.js";
+import { type Member, membersOf, wrappedTablesOf } from "./json-members.js";
 import { fromMongo, isFromMongo } from "./mongo.js";
 import { lostDigitsNote, numberLosingDigits } from "./numbers.js";
 import type { TableOptions } from "./options.js";
@@ -30,10 +30,19 @@ const AS_ONE_RECORD = "To import the object as one record, put it into an array.
 const PANDAS_HINT = 'In pandas, write the file with:  to_json(orient="records")';
 
 /** @throws UsageError */
-export function jsonTables(file: TableFile, { table }: TableOptions, notes: Notes): Table[] {
+export function jsonTables(file: TableFile, options: TableOptions, notes: Notes): Table[] {
+  const { table, ignoresMongo = false } = options;
   const members = membersOf(file.bytes);
-  const reading = { file, notes, columnCount: 0 };
-  if (table !== undefined) return [tableOf(reading, chosenMember(members ?? [], table, notes))];
+  const wrapped = wrappedTablesOf(file.bytes);
+  const reading = { file, notes, ignoresMongo, columnCount: 0 };
+  if (table !== undefined)
+    return [tableOf(reading, chosenMember(members ?? wrapped, table, notes))];
+  if (wrapped[0] !== undefined) {
+    const { line, name } = wrapped[0];
+    notes.add(
+      `Line ${line} has a table within a record. To import its rows instead, add:  --table ${quoted(name)}`,
+    );
+  }
   if (members === undefined || !members.every(({ isArray }) => isArray)) {
     if (members !== undefined) checkHasNoTable(members);
     return [tableOf(reading, { bytes: file.bytes, line: 1 })];
@@ -56,7 +65,7 @@ function chosenMember(members: readonly Member[], table: string, notes: Notes): 
   const chosen = arrays.find(({ name }) => name === table);
   if (chosen === undefined) {
     const names = arrays.slice(0, NAMES_SHOWN_MAX).map(({ name }) => quoted(name));
-    const hint = names.length === 0 ? undefined : `Its arrays are ${list(names)}.`;
+    const hint = names.length === 0 ? undefined : `Its tables are ${list(names)}.`;
     throw new UsageError(`--table: the file is no object with an array ${quoted(table)}.`, hint);
   }
   notes.unused(members.filter((each) => each !== chosen).map(({ name }) => name));
@@ -77,6 +86,7 @@ function checkHasNoTable(members: readonly Member[]): void {
 interface Reading {
   readonly file: TableFile;
   readonly notes: Notes;
+  readonly ignoresMongo: boolean;
   columnCount: number;
   /** The first number with more digits than can be stored. */
   tooPrecise?: string | undefined;
@@ -98,7 +108,7 @@ function tableOf(reading: Reading, { bytes, line }: Pick<Member, "bytes" | "line
     for await (last of jsonDocuments(reading.file.texts(bytes), line, ROW_CHARACTERS_MAX)) {
       const document = last;
       checkIsNoExport(document);
-      const row = checks.row(document.line, () => contentOf(document, reading.notes));
+      const row = checks.row(document.line, () => contentOf(document, reading));
       if (row === undefined) continue;
       addColumns(row);
       reading.tooPrecise ??= numberLosingDigits(document.text);
@@ -117,10 +127,10 @@ function checkIsNoExport({ content, line }: JsonDocument): void {
     throw invalidLine(line, "this is an export of keys", "Import it without --records.");
 }
 
-function contentOf({ content, text }: JsonDocument, notes: Notes): RowContent {
+function contentOf({ content, text }: JsonDocument, { notes, ignoresMongo }: Reading): RowContent {
   if (!isObject(content)) throw new UsageError("this is not a JSON object");
   checkExact(text);
-  const isMongo = isFromMongo(content);
+  const isMongo = !ignoresMongo && isFromMongo(content);
   const cells = new Map<string, unknown>();
   for (const [name, value] of Object.entries(content))
     cells.set(name, fromFileValue(isMongo ? fromMongo(value, notes) : value));

@@ -21,7 +21,7 @@ import { lostDigitsNote } from "./numbers.js";
 import { checkFormat, type TableOptions } from "./options.js";
 import { checkIdNotRounded } from "./resaved.js";
 import { type Survey, surveyOf } from "./survey.js";
-import { readTableFile } from "./table-file.js";
+import { readTableFile, type TableFile } from "./table-file.js";
 import { meantCells, quoted, RowChecks, type Table, type TableRow, UNNAMED } from "./table.js";
 
 /** One atomic update has at most 999 keys, and one is the head. */
@@ -43,6 +43,7 @@ export interface Plan {
 
 export interface PlannedCollection {
   readonly prefix: string;
+  readonly idColumn: string | undefined;
   /** The fields that the table has a column for. */
   readonly columns: ReadonlySet<string>;
   /** Those of a CSV file that hold strings. */
@@ -64,15 +65,18 @@ export interface PlannedRecord {
   readonly cells: ReadonlyMap<string, unknown>;
 }
 
-/** @throws UsageError naming the lines of bad rows */
+/** Reads a file, and plans it without a look at the stored records. */
 export async function planImport(
   chunks: AsyncIterable<Uint8Array>,
   options: TableOptions,
-  signal?: AbortSignal,
 ): Promise<Plan> {
+  return planFile(await readTableFile(chunks, undefined), options);
+}
+
+/** @throws UsageError naming the lines of bad rows */
+export async function planFile(file: TableFile, options: TableOptions): Promise<Plan> {
   const checks = new RowChecks();
   const notes = new Notes();
-  const file = await readTableFile(chunks, signal);
   checkFormat(options, file.isJson);
   const tables = file.isJson
     ? jsonTables(file, options, notes)
@@ -89,7 +93,7 @@ export async function planImport(
   let newIds = 0;
   for (const survey of surveys) {
     const layout = layoutOf(survey, options, notes);
-    const collection = collectionOf(survey, layout, options);
+    const collection = collectionOf(survey, layout, options, notes);
     newIds += await checkRecords(
       collection,
       layout.isIdText && options.resaved === undefined,
@@ -133,7 +137,7 @@ function layoutOf(survey: Survey, options: TableOptions, notes: Notes): Layout {
   if (options.id !== undefined) checkColumnsExist([survey], [options.id], "--id");
   const isCsv = table.separator !== undefined;
   const fieldNames = new Set(table.columns.keys());
-  let idColumn = options.id ?? idColumnOf(table);
+  let idColumn = options.id ?? idColumnOf(table, options.ignoresMongo);
   if (isCsv && fieldNames.delete(UNNAMED) && survey.column(UNNAMED).hasCells) {
     if (idColumn === undefined) {
       idColumn = UNNAMED;
@@ -160,7 +164,12 @@ interface CheckedCollection extends PlannedCollection {
   readonly records: (checks?: RowChecks) => AsyncIterable<PlannedRecord>;
 }
 
-function collectionOf(survey: Survey, layout: Layout, options: TableOptions): CheckedCollection {
+function collectionOf(
+  survey: Survey,
+  layout: Layout,
+  options: TableOptions,
+  notes: Notes,
+): CheckedCollection {
   const { table, size } = survey;
   const { idColumn, fieldNames } = layout;
   const isCsv = table.separator !== undefined;
@@ -168,7 +177,7 @@ function collectionOf(survey: Survey, layout: Layout, options: TableOptions): Ch
   const textColumns: string[] = [];
   for (const name of table.columns.keys()) {
     const type = survey.typeOf(name);
-    if (type !== undefined) converters.set(name, converterOf(type, survey.column(name)));
+    if (type !== undefined) converters.set(name, converterOf(type, survey.column(name), notes));
     if (isCsv && (type ?? "string") === "string") textColumns.push(name);
   }
   const read = (row: TableRow): Omit<PlannedRecord, "id" | "isNewId"> & { id?: string } => {
@@ -195,7 +204,16 @@ function collectionOf(survey: Survey, layout: Layout, options: TableOptions): Ch
   }
   const prefix = prefixOf(table, options.prefix);
   const hasNumericIds = isCsv && idColumn !== undefined && survey.column(idColumn).hasNumbers;
-  return { prefix, columns: fieldNames, textColumns, isCsv, hasNumericIds, size, records };
+  return {
+    prefix,
+    idColumn,
+    columns: fieldNames,
+    textColumns,
+    isCsv,
+    hasNumericIds,
+    size,
+    records,
+  };
 }
 
 /** @returns how many records have new ids */

@@ -5,10 +5,16 @@
 import { isDeepStrictEqual } from "node:util";
 
 import { RecordExistsError } from "@vclock/local/records";
-import { fieldKey, headKey, isReserved, valueOfVersion } from "@vclock/protocol/internal";
+import {
+  fieldKey,
+  headKey,
+  isReserved,
+  spaceKeyOf,
+  valueOfVersion,
+} from "@vclock/protocol/internal";
 import type { Client, KeyUpdate } from "@vclock/sdk";
 import { forEachParallel } from "@vclock/toolkit/parallel";
-import { count } from "@vclock/toolkit/text";
+import { count, escapeInLine } from "@vclock/toolkit/text";
 
 import { rejectionOf, repeated, Writes } from "../../keys/bulk-writes.js";
 import {
@@ -20,11 +26,14 @@ import {
 import { completePrefix } from "../../records/prefix.js";
 import { conflictsOf, fieldsOf } from "../../records/record.js";
 import type { Existing, Rejected } from "../importer.js";
+import { lookUpSpace } from "../spaces.js";
+import { planLikeEarlierImport } from "./earlier-import.js";
 import { type Row, withHeads } from "./heads.js";
 import type { TableOptions } from "./options.js";
-import { type Plan, planImport, type PlannedCollection, type PlannedRecord } from "./plan.js";
+import type { Plan, PlannedCollection, PlannedRecord } from "./plan.js";
 import { withStoredIds } from "./resaved-ids.js";
 import { ResavedCells } from "./resaved.js";
+import { readTableFile } from "./table-file.js";
 
 const AT_ONCE = 128;
 const REJECTED_SHOWN_MAX = 20;
@@ -71,7 +80,10 @@ export class TableImporter {
     progress: (doing: string) => void,
   ): Promise<void> {
     const completed = await completePrefix(this.#client, options.prefix, signal);
-    this.plan = await planImport(chunks, { ...options, prefix: completed }, signal);
+    const file = await readTableFile(chunks, signal);
+    const inCollection = { ...options, prefix: completed };
+    const plan = await planLikeEarlierImport(this.#client, file, inCollection, signal);
+    this.plan = { ...plan, notes: [...plan.notes, ...(await this.#notesOnSpace(completed))] };
     const total = this.plan.collections.reduce((sum, { size }) => sum + size, 0);
     let done = 0;
     for (const planned of this.plan.collections) {
@@ -93,6 +105,17 @@ export class TableImporter {
         },
       );
     }
+  }
+
+  /** It is no error, because a script may import the records before it adds the members. */
+  async #notesOnSpace(prefix: string): Promise<string[]> {
+    const space = spaceKeyOf(prefix)?.space;
+    if (space === undefined) return [];
+    const state = await repeated(() => lookUpSpace(this.#client, space));
+    const name = `The space ${escapeInLine(space)}`;
+    if (state === "deleted") return [`${name} is deleted, so no member can read these records.`];
+    if (state !== "new") return [];
+    return [`${name} did not exist, or had no members and no data. Check the prefix.`];
   }
 
   async #import(target: Target, row: Row): Promise<void> {

@@ -182,6 +182,66 @@ it.each<[string, unknown[]]>([
   expect((await records(file)).map((record) => record["a"])).toEqual(values);
 });
 
+describe("dates", () => {
+  it("can have years of two digits, with a note", async () => {
+    const file = `${sample("short-dates.csv").toString()}d,1-1-69\ne,31 Dec 68\n`;
+    expect((await records(file)).map(({ due }) => due)).toEqual([
+      new Date(2031, 3, 25, 15, 1),
+      new Date(2024, 8, 15, 18, 42),
+      new Date("2025-12-05"),
+      new Date("1969-01-01"),
+      new Date("2068-12-31"),
+    ]);
+    expect(await notes(file)).toBe("Years of two digits were read as 1969 to 2068.");
+  });
+
+  it.each([
+    "2031-06-02 11:30 (UTC+05:30)",
+    "2 Jun 2031 3:00am (-03)",
+    "2031-06-02 06:00 (UTC)",
+    "2031-06-02 08:00+02:00 (GMT+1)",
+    "Mon Jun 02 2031 08:00:00 GMT+0200 (Central European Summer Time)",
+  ])("have their zone: %s", async (cell) => {
+    vi.stubEnv("TZ", "Asia/Tokyo");
+    onTestFinished(() => void vi.unstubAllEnvs());
+    const file = `${sample("zone.csv").toString()}b,${cell}`;
+    const at = new Date("2031-06-02T06:00:00Z");
+    expect(await records(file)).toMatchObject([{ at }, { at }]);
+    expect(await notes(file)).toBe("");
+  });
+
+  it("get a note for a zone that has only a name", async () => {
+    expect(await notes("id,at:date\na,2031-06-02 08:00 (CEST)")).toContain("times are local");
+  });
+});
+
+it("a second table is named by its line", async () => {
+  const file = sample("two-tables.csv");
+  await expect(plan(file)).rejects.toThrow("line 6: a second table");
+  await expect(plan("a,b\n1,2\n,\nTitle,\na,c\n3,4")).rejects.toThrow("line 5: a second table");
+  expect(await ids(file, { footer: "3" })).toHaveLength(2);
+  expect(await ids(file, { footer: "0" })).toHaveLength(5);
+  expect(await notes("a,b\n1,2\n\nc,d\n3,4")).toContain("Line 4 may start a second table");
+  expect(await notes("name,town\nAnn,Rome\n\nBob,town")).not.toContain("second table");
+});
+
+it("--table takes a table of phpMyAdmin, and a note says so", async () => {
+  const file = sample("wrapped.json").toString();
+  expect(await notes(file)).toMatch(/^Line 2 .* --table "tools"$/);
+  expect(await records(file, { table: "tools" })).toEqual([
+    { id: "1", name: "saw" },
+    { id: "2", name: "drill" },
+  ]);
+  await expect(plan(file.slice(0, -8), { table: "tools" })).rejects.toThrow("--table");
+});
+
+it("--null applies to cells in quotes, and must name the quotes of a string", async () => {
+  const file = '"id","a","n:number"\n"1","-","-"';
+  expect(await records(file, { null: ["-"] })).toEqual([{ id: "1", a: "-" }]);
+  expect(await notes(file, { null: ["-"] })).toContain(`--null '"-"'`);
+  expect(await records(file, { null: ['"-"'] })).toEqual([{ id: "1" }]);
+});
+
 describe("a report", () => {
   const TABLE = "id,item,count\na,rope,3\nb,nails,200\n";
 
@@ -330,7 +390,9 @@ it.each<[string, string | Buffer, Flags?]>([
   ["may be one record, or hold several", sample("tools/pandas.txt")],
   ["its cells are no row numbers", ",id\nFiat,1"],
   ['"01.02.2031" is not a date with one meaning', "id,a:date\n1,01.02.2031"],
-  ['"12/31/31" is not a date with one meaning', "id,a:date-mdy\n1,12/31/31"],
+  ['"12/31/31" is not a date with one meaning', "id,a:date\n1,12/31/31"],
+  ['"12/31/31" does not start with the day', "id,a:date-dmy\n1,12/31/31"],
+  ['"30.02.31" is not a date', "id,a:date-dmy\n1,30.02.31"],
   ["does not start with the day", "id,a:date\n1,31/12/2031\n2,12/31/2031"],
   ['"€5" is not in $', "id,a:number\n1,$5\n2,€5"],
   ['"5%" is not a number', "id,a:number\n1,5%"],

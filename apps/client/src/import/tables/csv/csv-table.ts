@@ -2,7 +2,7 @@
 import { count } from "@vclock/toolkit/text";
 
 import { UsageError } from "../../../cli/errors.js";
-import { splitType } from "../../../records/column-types.js";
+import { type ColumnType, splitType } from "../../../records/column-types.js";
 import { unguardFormulas } from "../../../records/formulas.js";
 import { ESCAPES_HINT, type Row, RowReader } from "../../formats/csv-rows.js";
 import { checkNotJson } from "../../formats/csv.js";
@@ -10,7 +10,7 @@ import type { Notes } from "../../formats/notes.js";
 import { invalidLine } from "../../formats/record.js";
 import { type CsvLayout, csvLayout } from "./csv-layout.js";
 import { type BodyRow, footerOf, mayBeTotal } from "./footer.js";
-import { checkHeader } from "./header-doubts.js";
+import { checkHeader, secondTableCheck } from "./header-doubts.js";
 import type { TableOptions } from "../options.js";
 import type { TableFile } from "../table-file.js";
 import {
@@ -86,12 +86,14 @@ export async function csvTable(file: TableFile, given: TableOptions, notes: Note
   const isTyped = [...columns.values()].some(({ type }) => type !== undefined);
   const footer = await footerOf({ rows: bodyRows, width, isTyped }, options.footer, notes);
   const read = (row: Row, checks: RowChecks): TableRow | undefined =>
-    checks.row(row.line, () => contentOf(row, header, layout, options));
+    checks.row(row.line, () => contentOf(row, header, layout, options, notes));
 
   async function* rows(checks = new RowChecks()): AsyncGenerator<TableRow, void> {
     let hasNoted = options.footer === 0 || isTyped || width === 1;
+    const checkSameTable = secondTableCheck(header.names, options.footer, notes);
     for await (const row of bodyRows()) {
       if (row.line === footer[0]?.line) return;
+      checkSameTable(row);
       if (!hasNoted && mayBeTotal(row)) {
         notes.add(`Line ${row.line} looks like a total, but was imported as a record.`);
         hasNoted = true;
@@ -175,8 +177,15 @@ function headerOf(row: Row | undefined, cells: readonly string[]): Header {
 }
 
 /** As in PostgreSQL, an empty cell has no value, and `""` is an empty string. */
-function contentOf(row: Row, header: Header, layout: CsvLayout, options: TableOptions): RowContent {
+function contentOf(
+  row: Row,
+  header: Header,
+  layout: CsvLayout,
+  options: TableOptions,
+  notes: Notes,
+): RowContent {
   checkWidth(row, header);
+  const isFromMongo = header.columns.has("_id") && !options.ignoresMongo;
   const cells = new Map<string, string>();
   let meanings: Map<string, string | undefined> | undefined;
   let doubtful: Set<string> | undefined;
@@ -188,15 +197,38 @@ function contentOf(row: Row, header: Header, layout: CsvLayout, options: TableOp
     cells.set(name, unguardFormulas(cell));
     const wrapped = WRAPPED.exec(cell);
     // An export guards a formula, but has a string such as `ObjectId(…)` as it is.
-    const unwrapped = wrapped?.[1] ?? (header.columns.has("_id") ? wrapped?.[2] : undefined);
+    const unwrapped = wrapped?.[1] ?? (isFromMongo ? wrapped?.[2] : undefined);
     if (unwrapped !== undefined) (meanings ??= new Map()).set(name, unwrapped);
-    if (row.isQuoted[at]) continue;
-    if (options.null?.includes(cell)) (meanings ??= new Map()).set(name, undefined);
+    const type = options.types.get(name) ?? header.columns.get(name)?.type ?? "string";
+    if (options.null && isNull(cell, row.isQuoted[at] === true, type, options.null, notes))
+      (meanings ??= new Map()).set(name, undefined);
+    else if (row.isQuoted[at]) continue;
     else if (cell === String.raw`\N` && layout.separator === "\t" && !options.backslashes)
       throw new UsageError(String.raw`\N shows that this file has escapes`, ESCAPES_HINT);
     else if (DOUBTFUL.has(cell)) (doubtful ??= new Set()).add(name);
   }
   return { cells, meanings, doubtful };
+}
+
+/**
+ * R writes `NA` for no value, and `"NA"` for Namibia, but other programs put all cells in quotes.
+ * So in a column that can hold strings, `--null` must name the quotes too.
+ */
+function isNull(
+  cell: string,
+  isQuoted: boolean,
+  type: ColumnType,
+  nulls: readonly string[],
+  notes: Notes,
+): boolean {
+  const inQuotes = `"${cell}"`;
+  if (isQuoted && nulls.includes(inQuotes)) return true;
+  if (!nulls.includes(cell)) return false;
+  if (!isQuoted || !["string", "list", "any"].includes(type)) return true;
+  notes.add(
+    `Cells with ${inQuotes} in quotes were kept. If they stand for no value too, add:  --null '${inQuotes}'`,
+  );
+  return false;
 }
 
 function checkWidth({ content }: Row, header: Header): void {

@@ -7,12 +7,13 @@
  */
 import { splitType } from "../../../records/column-types.js";
 import { parseDate } from "../../../values/dates.js";
-import type { Row } from "../../formats/csv-rows.js";
+import { filledCells, type Row } from "../../formats/csv-rows.js";
 import type { Notes } from "../../formats/notes.js";
 import { invalidLine } from "../../formats/record.js";
 import { MISSING } from "../cells.js";
 import { isNumber } from "../numbers.js";
 import { quoted } from "../table.js";
+import type { BodyRow } from "./footer.js";
 
 /** How many rows below the header are compared with it. */
 const ROWS_MAX = 20;
@@ -44,6 +45,40 @@ export function checkHeader(header: Row, rows: readonly Row[], notes: Notes): vo
     throw invalidLine(line, problem, [NO_HEADER, asItIs]);
   }
   notes.add(`Line ${line} was read as the header, but has ${quoted(value)}. ${NO_HEADER}`);
+}
+
+/**
+ * Makes a check for the rows of a table, in their order. A row of names below an empty row may be
+ * the header of a second table. The check throws if the first header has one of these names too.
+ *
+ * @param footer from `--footer`, with which the user has said where the table ends
+ */
+export function secondTableCheck(
+  names: readonly string[],
+  footer: number | undefined,
+  notes: Notes,
+): (row: BodyRow) => void {
+  let above: readonly string[] = [];
+  let isBelowTitle = false;
+  let hasNoted = footer === 0;
+  return (row) => {
+    const cells = row.isSetOff || isBelowTitle ? filledCells(row) : [];
+    isBelowTitle = cells.length === 1;
+    const isBelowValue = (cell: string, at: number): boolean =>
+      cell !== "" && isValue(above[at] ?? "");
+    if (cells.length > 1 && cells.every(isName) && row.content.some(isBelowValue)) {
+      if (footer === undefined && cells.some((cell) => names.includes(cell))) {
+        throw invalidLine(row.line, "a second table seems to start here", [
+          "Put each table into a file of its own.",
+          "If all rows are records, add:  --footer 0",
+        ]);
+      }
+      if (!hasNoted)
+        notes.add(`Line ${row.line} may start a second table, but was imported as a record.`);
+      hasNoted = true;
+    }
+    if (!isBelowTitle) above = row.content;
+  };
 }
 
 /** Whether the name of a column could be one of its cells. */
