@@ -8,10 +8,12 @@ import { copyOf, type Fields, isPlainObject } from "@vclock/protocol/internal";
 import { InvalidOptionError } from "@vclock/sdk";
 import { checkOptions } from "./check-options.js";
 import type { LocalCollection, StoredRecord } from "./records/api.js";
-import { apply, applyBatch, type Change } from "./records/write/apply.js";
+import { apply, type Change } from "./records/write/apply.js";
+import type { Plan } from "./records/write/store.js";
+import { applyBatch } from "./records/write/batch.js";
 import { remove } from "./records/write/changes.js";
 import { insert } from "./records/write/insert.js";
-import { targetOfId, targetOfRecord } from "./records/write/target.js";
+import { type EditTarget, noRecord, targetOfId, targetOfRecord } from "./records/write/target.js";
 import { replace, update } from "./records/write/update.js";
 import type { Records } from "./records/collection.js";
 import type { AnyRecord } from "./records/model/decode.js";
@@ -26,6 +28,12 @@ export type RecordUtils<T> = {
 type SyncParams = Parameters<SyncConfig<AnyRecord, string>["sync"]>[0];
 type Rows = PendingMutation["collection"];
 type Mutating = Parameters<typeof commit>[0];
+
+/** The source of a row that the user has inserted. */
+class Insertion {
+  /** Missing until the insert is stored, and for good if it fails. */
+  record: AnyRecord | undefined;
+}
 
 /** The record in the metadata of a row, which TanStack passes to each mutation. */
 const SOURCE = Symbol("vclock.source");
@@ -125,15 +133,15 @@ class Adapter {
    * The record that each row was made from. An optimistic row inherits it, so it is the record that
    * the user has seen, even if a newer one has arrived under that row.
    */
-  readonly #sources = new WeakMap<object, AnyRecord>();
+  readonly #sources = new WeakMap<object, AnyRecord | Insertion>();
   /**
    * The records that TanStack had when the user deleted their rows. It keeps them until no mutation
    * is pending, even after it was given newer ones. If Ann inserts the row again meanwhile, and
    * sets the title that the deleted record had, that must still count as an edit.
    */
   readonly #deleted = new WeakSet<AnyRecord>();
-  /** The source of the row in the previous call of `keyOf`. */
-  #previous: AnyRecord | undefined;
+  /** The row in the previous call of `keyOf`, if it had a source. */
+  #previous: { readonly id: string; readonly source: AnyRecord | Insertion } | undefined;
 
   constructor(
     readonly records: Records,
@@ -162,28 +170,59 @@ class Adapter {
   keyOf(row: { readonly id: string }): string {
     const source = this.#sources.get(row);
     if (source === undefined && this.#previous !== undefined && this.#previous.id === row.id)
-      this.#sources.set(row, this.#previous);
-    this.#previous = source;
+      this.#sources.set(row, this.#previous.source);
+    this.#previous = source && { id: row.id, source };
     return row.id;
   }
 
   changeOf(mutation: PendingMutation): Change {
     const { type, key, changes, original, modified, metadata, syncMetadata } = mutation;
     const { table } = this.records;
-    if (type === "insert") return insert(table, modified);
+    if (type === "insert") return this.#insert(modified);
     // A row that was deleted and inserted again has its source only in the metadata.
     const stored = (syncMetadata as { [SOURCE]?: AnyRecord })[SOURCE];
     const synced = stored && this.#deleted.has(stored) ? undefined : stored;
-    const source = this.#sources.get(modified) ?? synced;
-    const target = source ? targetOfRecord(source) : targetOfId(key as string);
-    if (type === "update") {
-      // TanStack merges a delete and an insert of one transaction into an update. Its changes are
-      // against the synced row, which lacks the user's pending edits.
-      const isReplaced = this.#sources.has(original) && !this.#sources.has(modified);
-      return isReplaced ? replace(table, target, modified) : update(table, target, changes);
-    }
-    if (stored !== undefined) this.#deleted.add(stored);
-    return remove(table, target, (metadata as { forever?: unknown } | undefined)?.forever === true);
+    if (type === "delete" && stored !== undefined) this.#deleted.add(stored);
+    // TanStack merges a delete and an insert of one transaction into an update. Its changes are
+    // against the synced row, which lacks the user's pending edits.
+    if (type === "update" && this.#isFromSync(original) && !this.#isFromSync(modified))
+      return replace(table, synced ? targetOfRecord(synced) : targetOfId(key as string), modified);
+
+    const isForever = (metadata as { forever?: unknown } | undefined)?.forever === true;
+    const changeFor = (target: EditTarget): Change =>
+      type === "update" ? update(table, target, changes) : remove(table, target, isForever);
+    // A row that was edited before its insert was committed had no source to pass on.
+    const source = this.#sources.get(modified) ?? this.#sources.get(original) ?? synced;
+    if (!(source instanceof Insertion))
+      return changeFor(source ? targetOfRecord(source) : targetOfId(key as string));
+    this.#sources.set(modified, source);
+    // The plan runs after the insert. If that has failed, a record with this id is another user's.
+    const plan: Change["plan"] = (now, ...rest) => {
+      if (source.record) return changeFor(targetOfRecord(source.record)).plan(now, ...rest);
+      if (type === "update") throw noRecord(now);
+      return { writes: [] };
+    };
+    return { table, id: key as string, plan };
+  }
+
+  #insert(row: object): Change {
+    const insertion = new Insertion();
+    this.#sources.set(row, insertion);
+    let record: AnyRecord | undefined;
+    const change = insert(this.records.table, row, (made) => (record = made));
+    const plan: Change["plan"] = async (...args) => {
+      const planned = await change.plan(...args);
+      const done: Plan["done"] = (...outcome) => {
+        planned.done?.(...outcome);
+        insertion.record = record;
+      };
+      return { ...planned, done };
+    };
+    return { ...change, plan };
+  }
+
+  #isFromSync(row: object): boolean {
+    return this.#sources.has(row) && !(this.#sources.get(row) instanceof Insertion);
   }
 
   /** If a delete has failed, or has changed nothing, the user sees the same record again. */

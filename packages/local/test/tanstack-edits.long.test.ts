@@ -389,6 +389,43 @@ describe.each(SETUPS)("with the $version version, oneKey $oneKey", ({ version, d
     expect(await cards.get("1")).toEqual({ id: "1", title: "new" });
   });
 
+  test.each(["edit", "delete"])(
+    "the %s of a row whose insert is pending keeps a title that the user has not seen",
+    async (action) => {
+      const world = await startWorld();
+      const ann = await world.device();
+      const { cards, rows } = await appOf(ann.local);
+      const bobs = collection(await world.client(), cards.prefix, { schema: Card, oneKey });
+      const inserting = rows.insert({ id: "1", title: "bread" });
+      const later = db.createTransaction({ mutationFn: commit, autoCommit: false });
+      later.mutate(() => {
+        if (action === "delete") rows.delete("1");
+        else rows.update("1", (card) => void (card.title = "rye"));
+      });
+      await inserting.isPersisted.promise;
+      await ann.sync();
+      await bobs.update("1", { title: "toast" });
+      await ann.sync();
+      await later.commit();
+      const card = await cards.get("1");
+      if (action === "delete") expect(card?.title).toBe("toast");
+      else expect(conflictsOf(card)).toEqual({ title: ["rye", "toast"] });
+    },
+  );
+
+  test("changes of a row whose insert fails leave the record that has its id", async () => {
+    const { cards, rows, errors } = await appOf(await open());
+    const other = cards.insert({ id: "1", title: "toast" });
+    const changes = [
+      rows.insert({ id: "1", title: "bread" }),
+      rows.update("1", (card) => void (card.title = "rye")),
+      rows.delete("1"),
+    ];
+    await Promise.allSettled([other, ...changes.map(({ isPersisted }) => isPersisted.promise)]);
+    expect(await cards.get("1")).toEqual({ id: "1", title: "toast" });
+    expect(errors).toMatchObject([{ name: "RecordExistsError" }, { name: "NoRecordError" }]);
+  });
+
   test("a row that was inserted again can get the title of the deleted one", async () => {
     const { cards, rows } = await alone({ title: "old" });
     // While this is pending, TanStack holds back the rows that it is given.
