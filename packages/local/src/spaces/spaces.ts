@@ -11,6 +11,7 @@ import type { Local } from "../api.js";
 import { checkOptions } from "../check-options.js";
 import { failureOf, foundationOf, PREFIXES_MAX, type Write } from "../foundation/index.js";
 import type { OffSpace, Space, Spaces, SpacesOptions } from "./api.js";
+import { CallOrder, type Opening } from "./call-order.js";
 import { Followed, unfollowMembership } from "./followed.js";
 import { askToJoin, isListLoading, listArrived, sync, userOf, workerAnswered } from "./join.js";
 import { parseLink, randomHex } from "./link.js";
@@ -51,6 +52,7 @@ class UserSpaces implements Spaces {
   off: readonly OffSpace[] = [];
   isLoading: boolean;
   readonly #parts: SpaceParts;
+  readonly #calls: CallOrder;
   readonly #stem: string;
   readonly #syncsAll: boolean;
   /** Each space of the list is in one of these two, by its prefix. */
@@ -69,6 +71,7 @@ class UserSpaces implements Spaces {
     const unlist: SpaceParts["unlist"] = (space, writes) => this.#unlist(space, writes);
     this.#parts = { foundation, local, list: new SpaceList(foundation, list), unlist };
     this.isLoading = isListLoading(this.#parts);
+    this.#calls = CallOrder.of(foundation);
     this.#stem = stem;
     this.#syncsAll = syncsAll;
     this.#prefixes = local.prefixes;
@@ -101,20 +104,25 @@ class UserSpaces implements Spaces {
   async create(options: Waiting = {}): Promise<Space> {
     checkOptions(options, "signal");
     const space = `${this.#stem}{${await userOf(this.#parts, options.signal)}/${randomHex(8)}}/`;
-    return this.#add(space);
+    return this.#calls.open(space, (opening) => this.#add(opening));
   }
 
   async join(link: string, options: Waiting = {}): Promise<Space> {
     checkOptions(options, "signal");
-    const { signal } = options;
     const { space, secret } = parseLink(link, this.#stem);
+    return this.#calls.open(space, (opening) => this.#join(opening, secret, options));
+  }
+
+  async #join(opening: Opening, secret: string, { signal }: Waiting): Promise<Space> {
+    const { space } = opening;
     const isCreator = (await userOf(this.#parts, signal)) === spaceKeyOf(space)?.owner;
     const known = this.#followed.get(space)?.now;
-    if (known?.role === "owner" && known.state === "current") return known;
+    const isOnDevice = this.#parts.local.prefixes.has(space);
+    if (isOnDevice && known?.role === "owner" && known.state === "current") return known;
     await workerAnswered(this.#parts, space, signal);
-    await askToJoin(this.#parts, { space, secret }, signal, () => this.#add(space));
-    const joined = await this.#add(space);
-    if (!isCreator) return joined;
+    await askToJoin(this.#parts, { space, secret }, signal, () => this.#add(opening));
+    const joined = await this.#add(opening);
+    if (!isCreator || opening.isCancelled) return joined;
     // Until the members have arrived, a creator who has stepped down would look like the owner.
     const roster = new Roster(this.#parts, checkSpace(space));
     await sync(this.#parts, signal, () => roster.state() !== "loading");
@@ -125,13 +133,18 @@ class UserSpaces implements Spaces {
   async open(prefix: string, options: Waiting = {}): Promise<Space> {
     checkOptions(options, "signal");
     const { space } = checkSpace(prefix);
-    await listArrived(this.#parts, options.signal);
+    return this.#calls.open(space, (opening) => this.#open(opening, options));
+  }
+
+  async #open(opening: Opening, { signal }: Waiting): Promise<Space> {
+    const { space } = opening;
+    await listArrived(this.#parts, signal);
     if (!this.#followed.has(space) && this.#parts.list.has(space) !== true) {
       const hint = "To get into a space, the user needs a link for join().";
       const message = `${space} is not in the user's list of spaces`;
       throw new NotAllowedError(message, { detail: "no-permission", hint });
     }
-    await this.#bring(space);
+    await this.#bring(opening);
     return this.#shown(space);
   }
 
@@ -154,17 +167,20 @@ class UserSpaces implements Spaces {
     for (const { stop } of this.#followed.values()) stop();
   }
 
-  async #add(space: string): Promise<Space> {
-    await this.#bring(space);
+  async #add(opening: Opening): Promise<Space> {
+    const { space } = opening;
+    await this.#bring(opening);
     await write(this.#parts, [[this.#parts.list.prefix + space, true]]);
     return this.#shown(space);
   }
 
   /** Puts a space on the device, as the one that was opened last. */
-  async #bring(space: string): Promise<void> {
+  async #bring(opening: Opening): Promise<void> {
+    const { space } = opening;
     const { local, foundation } = this.#parts;
     const state = local.prefixes.get(space);
-    if (state === undefined && !this.#syncsAll) await this.#makeRoom();
+    if (state === undefined && !this.#syncsAll && !opening.isCancelled) await this.#makeRoom();
+    if (opening.isCancelled) return;
     if (state === undefined) await local.follow(space);
     // This only changes the order, so a full storage is no reason to fail. A space that is too
     // large would be downloaded again.
@@ -179,15 +195,20 @@ class UserSpaces implements Spaces {
     );
     let count = opened.length;
     const droppable = opened.filter((space) => !this.#parts.foundation.keepsFiles(space));
-    for (const space of droppable) if (count >= OPENED_MAX && (await this.#release(space))) count--;
+    for (const space of droppable) {
+      if (count < OPENED_MAX) return;
+      if (!this.#calls.isOpening(space) && (await this.#release(space))) count--;
+    }
   }
 
   /** @returns `false` if the space has work that is not settled */
-  async #release(space: string): Promise<boolean> {
+  #release(space: string): Promise<boolean> {
     const { local, foundation } = this.#parts;
-    const isGone = await foundation.unfollowSettled(space);
-    if (isGone) await unfollowMembership(local, space);
-    return isGone;
+    return this.#calls.drop(space, async () => {
+      const isGone = await foundation.unfollowSettled(space);
+      if (isGone) await unfollowMembership(local, space);
+      return isGone;
+    });
   }
 
   async #shown(space: string): Promise<Space> {

@@ -225,3 +225,53 @@ it("refuses wrong calls", async () => {
   await expect(spaces.open(prefixOf(1))).rejects.toMatchObject({ code: "VC_NOT_ALLOWED" });
   expect(local.prefixes.size).toBe(2);
 });
+
+describe("calls that do not wait for each other", () => {
+  it("the last open or drop of a space wins", async () => {
+    const { addAll, ann } = await account(1, inCluster);
+    await addAll();
+    const { local, spaces, sync } = await ann({ sync: "opened" });
+    const space = prefixOf(0);
+    const names = ["open", "drop"] as const;
+    const pairs = names.flatMap((first) => names.map((second) => [first, second]));
+    const triples = pairs.flatMap((pair) => names.map((third) => pair.concat(third)));
+    for (const before of names) {
+      for (const calls of [...pairs, ...triples]) {
+        await spaces[before](space);
+        await Promise.all(calls.map((name) => spaces[name](space)));
+        await sync();
+        const isOpen = calls.at(-1) === "open";
+        const shown = [local.prefixes.has(space), spaces.all.length > 0, spaces.off.length === 0];
+        expect(shown, `${before}, then ${calls.join()}`).toEqual([isOpen, isOpen, isOpen]);
+      }
+    }
+  });
+
+  it("the later of a join and a drop wins", async () => {
+    const issuer = await startIssuer();
+    const { ports } = await startCluster(1, { accessFile: issuer.accessFile });
+    const ann = await personOf("ann", issuer, ports, { sync: "opened" });
+    const bob = await personOf("bob", issuer, ports, { sync: "opened" });
+    const space = await ann.spaces.create();
+    const link = await space.invite({ role: "writer" });
+    await ann.sync();
+    for (const { spaces, sync } of [ann, bob]) {
+      await Promise.all([spaces.drop(space.prefix), spaces.join(link)]);
+      await sync();
+      expect(prefixesOf(spaces.all)).toEqual([space.prefix]);
+      await Promise.all([spaces.join(link), spaces.drop(space.prefix)]);
+      await sync();
+      expect(prefixesOf(spaces.off)).toEqual([space.prefix]);
+    }
+  });
+
+  it("a space that is being opened does not make room for another", async () => {
+    const { prefixes, addAll, ann } = await account(101, inCluster);
+    await addAll();
+    const { spaces, sync } = await ann({ sync: "opened" });
+    for (const space of prefixes.slice(0, 100)) await spaces.open(space);
+    await Promise.all([spaces.open(prefixOf(0)), spaces.open(prefixOf(100))]);
+    await sync();
+    expect(prefixesOf(spaces.off)).toEqual([prefixOf(1)]);
+  });
+});
