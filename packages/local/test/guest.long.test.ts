@@ -333,3 +333,19 @@ it("leaves a copy that release c9607f31 can send, after a rollback", async () =>
   await local.synced();
   expect(await downloadText(openFiles(local), await local.get<FileRef>(`${ANN}photo`))).toBe("cat");
 });
+
+it("moves a reference whose properties merge", async () => {
+  const { guest, other, signIn } = await start();
+  const save = (text: string) => openFiles(guest).save("users/guest/app+files/", new Blob([text]));
+  const options = { schema, merge: { photo: "fields" } } as const;
+  const cards = collection(guest, `${GUEST}cards/`, options);
+  const { id } = await cards.insert({ title: "pet", photo: await save("cat") });
+  await cards.update(id, { photo: await save("horse") });
+  await guest.close();
+  const local = await signIn();
+  await openFiles(local).synced();
+  await sync(local, other);
+  const card = await collection(other, `${ANN}cards/`, options).get(id);
+  expect(card?.$conflicts).toBeUndefined();
+  expect(await downloadText(openFiles(other), card?.photo)).toBe("horse");
+});

@@ -244,3 +244,65 @@ it("does not keep a prefix again that was unfollowed", async () => {
   await local.follow("b/");
   expect(files.kept.size).toBe(0);
 });
+
+const albumsOf = (local: Local) =>
+  collection(local, "a/albums/", {
+    schema: z.object({ cover: z.unknown() }),
+    merge: { cover: "fields" },
+  });
+
+// The files have 1, 2 and 4 units, so that their sum says which ones are kept.
+it.each<[string, (...files: FileRef[]) => object[], number]>([
+  ["a thumbnail inside a photo", (a, b) => [{ front: { ...a, thumbnail: b } }], 3],
+  [
+    "a photo that another property still has",
+    (a, b) => [
+      { x: a, y: a },
+      { x: b, y: a },
+    ],
+    3,
+  ],
+  ["a reference that merges", (a, b, c) => [a, b, c], 4],
+  ["a reference that an edit completes", (a) => [{ type: a.type }, a], 1],
+  [
+    "the thumbnail of such a reference",
+    (a, b, c) => [
+      { ...a, small: b },
+      { ...a, small: c },
+    ],
+    5,
+  ],
+])("keeps %s", async (_, coversOf, units) => {
+  const { ann, bobs, save, sync } = await start();
+  await bobs.keep("a/");
+  for (const cover of coversOf(await save(), await save(2 * KB), await save(4 * KB))) {
+    await albumsOf(ann.local).upsert({ id: "1", cover });
+    await sync();
+  }
+  await untilComplete(bobs, units * KB);
+});
+
+it("keeps both files of a merging reference that is in conflict", async () => {
+  const { ann, bob, bobs, save, sync } = await start();
+  const photos = [await save(), await save(2 * KB), await save(4 * KB)];
+  await albumsOf(ann.local).insert({ id: "1", cover: photos[0] });
+  await sync();
+  await bob.goOffline();
+  await albumsOf(ann.local).update("1", { cover: photos[1] });
+  await ann.sync();
+  await albumsOf(bob.local).update("1", { cover: photos[2] });
+  await sync();
+  await bobs.keep("a/");
+  await untilComplete(bobs, 6 * KB);
+});
+
+it("keeps the files of a deleted record while an edit keeps it alive", async () => {
+  const { world, bobs, findings, save, sync } = await start();
+  await findings.insert({ id: "1", photos: [await save()] });
+  await findings.delete("1");
+  await sync();
+  await bobs.keep("a/");
+  await untilComplete(bobs, 0);
+  await (await world.client()).update("a/findings/{1}/note", "cracked");
+  await untilComplete(bobs, KB);
+});

@@ -194,7 +194,7 @@ export class Keeper implements Kept {
     const deleted = new Set(deletes.map(({ file }) => file.key));
     const wanted = new Map<string, FileRef>();
     for (const kept of this.#prefixes.values()) {
-      const files = kept.isKnown ? kept.references.list() : [];
+      const files = kept.isKnown ? kept.references.list((head) => this.#hasFields(head)) : [];
       const live = files.filter(({ key }) => !deleted.has(key));
       kept.files = new Map(live.map((file) => [this.#queue.nameOf(file), file]));
       for (const [name, file] of kept.files) wanted.set(name, file);
@@ -203,6 +203,11 @@ export class Keeper implements Kept {
     for (const [name, download] of this.#downloads) if (!wanted.has(name)) download.abort();
     this.#publish();
     this.#advance();
+  }
+
+  #hasFields(head: string): boolean {
+    const keys = this.#queue.keys({ prefix: `${head}/` }, Infinity);
+    return keys.some((key) => this.#foundation.peek(key).length > 0);
   }
 
   #advance(): void {

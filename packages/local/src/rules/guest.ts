@@ -36,6 +36,10 @@ const TOO_LONG: Failure = {
   message: `The change cannot move, because a key would exceed ${KEY_BYTES_MAX} bytes`,
 };
 
+const FILE_KEY = /\{[0-9a-v]{20}\}$/;
+/** If a reference is an object that merges, the key of its file is in a part of its own (C-7). */
+const PART_WITH_KEY = /\}\/\$fields\[.*,"key"\]$/;
+
 /** Returns any other key as it is. */
 export function movedKey(moves: Moves, key: string): string {
   const move = moves.find(([source]) => key.startsWith(source));
@@ -126,7 +130,7 @@ class Mover {
       ...change,
       ...UNSENT,
       key,
-      value: withMovedFiles(this.#moves, change.value),
+      value: withMovedFiles(this.#moves, change),
       series: change.series && movedKey(this.#moves, change.series),
       // The guest has seen nothing of the new key, so it replaces only the guest's own changes.
       context: stays ? change.context.merge(seen) : seen,
@@ -161,25 +165,33 @@ function dropIncrements(
 }
 
 function moveReferences(delta: StateChanges, moves: Moves, change: Change): void {
-  const value = withMovedFiles(moves, change.value);
+  const value = withMovedFiles(moves, change);
   if (value !== change.value) delta.setChange(change, { value });
 }
 
 /** Gives the references of files their new keys, at any depth. Other strings are the user's. */
-function withMovedFiles(moves: Moves, value: Value | undefined): Value | undefined {
+function withMovedFiles(moves: Moves, change: Change): Value | undefined {
+  const { value } = change;
   let isChanged = false;
+  const move = (key: unknown): unknown => {
+    const moved = typeof key === "string" && FILE_KEY.test(key) ? movedKey(moves, key) : key;
+    isChanged ||= moved !== key;
+    return moved;
+  };
   const visit = (data: unknown): void => {
     if (Array.isArray(data)) return data.forEach(visit);
     if (!isPlainObject(data)) return;
     const { key, size, hash } = data;
-    if (typeof key === "string" && typeof hash === "string" && typeof size === "number") {
-      if (/\{[0-9a-v]{20}\}$/.test(key)) data["key"] = movedKey(moves, key);
-      isChanged ||= data["key"] !== key;
-    }
+    if (typeof key === "string" && typeof hash === "string" && typeof size === "number")
+      data["key"] = move(key);
     Object.values(data).forEach(visit);
   };
   const data = value && unpacked(value);
   visit(data);
+  if (PART_WITH_KEY.test(change.key) && isPlainObject(data) && Array.isArray(data["was"])) {
+    data["was"] = data["was"].map(move);
+    if ("value" in data) data["value"] = move(data["value"]);
+  }
   return value && isChanged ? { tag: value.tag, bytes: packValue(data) } : value;
 }
 
