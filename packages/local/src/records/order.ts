@@ -5,8 +5,10 @@
 import { own } from "@vclock/protocol/internal";
 import { firstWhere } from "../foundation/index.js";
 import type { AnyRecord } from "./model/decode.js";
+import { EditBase } from "./model/edit-base.js";
 import { compareIds } from "./model/stored.js";
 import type { Query } from "./query.js";
+import { StartCheck } from "./start-check.js";
 
 /** The place of a record. Its rank is what `orderBy` gives, and its id decides between equals. */
 export interface Place {
@@ -19,16 +21,27 @@ export class Order {
   readonly #sign: number;
   readonly #collator: Intl.Collator | undefined;
   readonly #start: Place | undefined;
+  readonly #startCheck: StartCheck | undefined;
 
   constructor({ orderBy, reverse, locale, after, startAfter }: Query) {
     this.#orderBy = orderBy;
     this.#sign = reverse ? -1 : 1;
     this.#collator = locale === undefined ? undefined : new Intl.Collator(locale);
     if (after !== undefined) this.#start = { id: after, rank: undefined };
-    else this.#start = startAfter && this.placeOf(startAfter);
+    else this.#start = startAfter && this.#locate(startAfter);
+    if (startAfter === undefined || orderBy === undefined || EditBase.of(startAfter)) return;
+    const isAtStart = (record: AnyRecord): boolean =>
+      this.compare(this.#locate(record), this.#start as Place) === 0;
+    this.#startCheck = new StartCheck(startAfter, isAtStart);
   }
 
+  /** @throws {InvalidOptionError} if the record shows that JSON has changed `startAfter` */
   placeOf(record: AnyRecord): Place {
+    this.#startCheck?.compareWith(record);
+    return this.#locate(record);
+  }
+
+  #locate(record: AnyRecord): Place {
     const orderBy = this.#orderBy;
     if (typeof orderBy === "function") return { id: record.id, rank: orderBy(record) };
     return { id: record.id, rank: orderBy === undefined ? undefined : own(record, orderBy) };
@@ -54,15 +67,28 @@ export class Order {
     if (this.#collator && typeof a === "string" && typeof b === "string")
       return this.#sign * this.#collator.compare(a, b);
     // Values of different types need some order too, or the sort would be inconsistent.
-    const isAlike = typeof a === typeof b;
-    const x = isAlike ? (a as string) : typeof a;
-    const y = isAlike ? (b as string) : typeof b;
+    const isAlike = typeName(a) === typeName(b);
+    const x = isAlike ? (a as string) : typeName(a);
+    const y = isAlike ? (b as string) : typeName(b);
     return this.#sign * (Number(x > y) - Number(x < y));
   }
 }
 
+function typeName(value: unknown): string {
+  if (typeof value !== "object") return typeof value;
+  if (Array.isArray(value)) return "object array";
+  // `<` compares a date by its number, and so it does the objects of libraries such as Day.js.
+  return typeof unwrap(value) === "number" ? "object number" : "object";
+}
+
+/** Like `NaN`, an invalid date is neither before nor after any value. */
 function isMissing(value: unknown): boolean {
-  return value === undefined || value === null || Number.isNaN(value);
+  return value === undefined || value === null || Number.isNaN(unwrap(value));
+}
+
+function unwrap(value: unknown): unknown {
+  const isObject = typeof value === "object" && typeof value?.valueOf === "function";
+  return isObject ? value.valueOf() : value;
 }
 
 /** Keeps at least the first `capacity` of the items that it is given, and at most twice as many. */
@@ -113,7 +139,7 @@ export class Ranking<Item extends Place> {
 
   remove(item: Item): void {
     const at = this.#indexOf(item);
-    // Ranks such as invalid dates have no consistent order, so the search can miss.
+    // The app's own objects may have no consistent order, so the search can miss.
     this.#items.splice(this.#items[at] === item ? at : this.#items.indexOf(item), 1);
     this.#byId.delete(item.id);
   }

@@ -1,6 +1,6 @@
 /** Sorting and paging, in lists and subscriptions. */
 import { describe, expect, onTestFinished, test } from "vitest";
-import type { z } from "zod";
+import { z } from "zod";
 import { memoryStorage } from "../../src/index.js";
 import { collection, transact } from "../../src/records.js";
 import { Card, cardsOf } from "../support/cards.js";
@@ -113,4 +113,54 @@ test("a device that only lists many collections does not store all their prefixe
   const stored = Buffer.concat(await storage.read(0)).toString();
   expect(stored).toContain("a/boards/0/");
   expect(stored).not.toContain("a/boards/99/");
+});
+
+describe.each([false, true])("pages with reverse: %s", (reverse) => {
+  type Task = { id: string; due?: unknown };
+  const viaJson = (task: Task) => JSON.parse(JSON.stringify(task)) as Task;
+  const DATES = [3, 1, 2].map((ms) => new Date(ms));
+
+  /** Reads one record at a time, and returns the ids in rising order. */
+  async function readAll(dues: unknown[], orderBy: unknown, carry = (task: Task) => task) {
+    const schema = z.object({ due: z.unknown() });
+    const tasks = collection(await open(), "a/tasks/", { schema });
+    await tasks.insertMany(dues.map((due, at) => ({ id: String(at), due })));
+    const ids: string[] = [];
+    for (let startAfter: Task | undefined; ids.length <= dues.length;) {
+      const [task] = await all(tasks.list({ orderBy, reverse, limit: 1, startAfter } as object));
+      if (task === undefined) break;
+      ids.push(task.id);
+      startAfter = carry(task);
+    }
+    return (reverse ? ids.reverse() : ids).join("");
+  }
+  const byDate = ({ due }: Task) => new Date(due as string);
+
+  test("an invalid date comes last, as a missing value does", async () => {
+    const dues = ["2003", "", "2001", "", "2002"];
+    for (const orderBy of [byDate, (task: Task) => [1, byDate(task)]])
+      expect(await readAll(dues, orderBy)).toBe(reverse ? "13240" : "24013");
+  });
+
+  test("dates have an order among other objects", async () => {
+    expect(await readAll([new Date(2), ["a"], {}, new Date(1)], "due")).toBe("2130");
+  });
+
+  test.each([
+    [DATES, "due"],
+    [DATES, ({ due }: Task) => Number(due)],
+    [DATES.map((date) => [1, date]), "due"],
+    [[-Infinity, 1, Infinity], "due"],
+  ])("a start that JSON has moved is refused: %j by %s", async (dues, orderBy) => {
+    await expect(readAll(dues, orderBy, viaJson)).rejects.toThrow(/startAfter.*due/);
+  });
+
+  test("a start from JSON works if it still has its place", async () => {
+    const revive = (task: Task) => ({ id: task.id, due: byDate(viaJson(task)) });
+    const strings = DATES.map((date) => date.toJSON());
+    expect(await readAll(DATES, byDate, viaJson)).toBe("120");
+    expect(await readAll(DATES, "due", revive)).toBe("120");
+    expect(await readAll(DATES, "id", viaJson)).toBe("012");
+    expect(await readAll(strings, "due", viaJson)).toBe("120");
+  });
 });
