@@ -31,19 +31,20 @@ export async function* listRecords(
   const order = new Order(query);
   const ranking = new Ranking<Match>(order, limit);
   const pace = pacer();
+  const askedAt = tick();
   let left = limit;
   reading: for await (const { entries, readAt } of pagesOf(table, query)) {
     for (const entry of entries) {
       if (orderBy === undefined && !order.isAfterStart({ id: entry.id, rank: undefined })) continue;
       if (stopsAt?.(entry.id)) break reading;
-      const { isDecoded } = entry;
+      const isCurrent = entry.isCurrent(askedAt);
       const shared = selected(
         table,
         query,
         entry,
-        isDecoded ? entry.decoded : await entry.decode(),
+        isCurrent ? entry.decoded : await entry.decode(askedAt),
       );
-      if (!isDecoded) await pace();
+      if (!isCurrent) await pace();
       if (shared === undefined) continue;
       if (orderBy === undefined) {
         yield copyRecord(table, shared, readAt);
@@ -74,7 +75,7 @@ async function* pagesOf(
   for (let span: Span = spanOf(query); ;) {
     const readAt = tick();
     const { entries, isLast } = await (cache?.page(span) ??
-      readEntries({ table, deleted, isAsync: false }, table.store, span));
+      readEntries({ table, deleted, isAsync: false, mayRunAppCode: true }, table.store, span));
     yield { entries, readAt };
     if (isLast) return;
     span = { ...span, after: entries.at(-1)?.id };

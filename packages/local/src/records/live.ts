@@ -89,6 +89,8 @@ export class LiveQuery {
   /** Whether the hits have changed since. */
   #hasNews = false;
   #working: Promise<void> | undefined;
+  /** The tick at which that work began. */
+  #askedAt = 0;
   #isStopped = false;
   #hasThrown = false;
 
@@ -143,6 +145,7 @@ export class LiveQuery {
 
   /** Delivers a result only when no record is stale, so that it never shows half a transaction. */
   async #work(): Promise<void> {
+    this.#askedAt = tick();
     try {
       // This also lets the caller set `#working` before `finally` clears it.
       await (this.#table.foundation as Foundation).stored();
@@ -186,9 +189,11 @@ export class LiveQuery {
       // After a rewind, it has some already.
       if (this.#hits.get(entry.id) !== undefined) continue;
       const { isDecoded } = entry;
-      const hit = this.#hitOf(entry, isDecoded ? entry.decoded : await entry.decode(), readAt);
+      const isCurrent = entry.isCurrent(this.#askedAt);
+      const decoded = isCurrent ? entry.decoded : await entry.decode(this.#askedAt);
+      const hit = this.#hitOf(entry, decoded, readAt);
       if (hit !== undefined) this.#hits.append(hit);
-      if (!isDecoded) await pace();
+      if (!isCurrent) await pace();
       wasSlow ||= !isDecoded;
     }
     this.#isAtEnd = isLast;
@@ -212,7 +217,7 @@ export class LiveQuery {
       const readAt = tick();
       const [entry] = (await this.#cache.page({ id })).entries;
       const before = this.#hits.get(id);
-      const hit = entry && this.#hitOf(entry, await entry.decode(), readAt, before);
+      const hit = entry && this.#hitOf(entry, await entry.decode(this.#askedAt), readAt, before);
       if (before !== undefined) this.#hits.remove(before);
       if (hit !== undefined) this.#hits.insert(hit);
       this.#hasNews ||= before !== undefined;

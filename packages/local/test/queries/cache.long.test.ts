@@ -20,7 +20,10 @@ async function filled(count: number, given?: Local, prefix = "a/items/") {
   const plain = collection(local, prefix, { schema: Item });
   await plain.insertMany(Array.from({ length: count }, (_, at) => ({ id: idOf(at), rank: at })));
   let runs = 0;
-  const schema = Item.refine(() => ++runs > 0);
+  // A refinement that counts would be the app's own code, which runs for each query.
+  const schema = Item.extend({});
+  const { validate } = schema["~standard"];
+  Object.assign(schema["~standard"], { validate: (value: unknown) => (runs++, validate(value)) });
   const items = () => collection(local, prefix, { schema, merge: { tags: "set" } });
   const follow = async (query: RecordQuery<Item>) => {
     const view = { shown: undefined as unknown as readonly StoredRecord<Item>[] };

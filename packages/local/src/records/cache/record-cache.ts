@@ -12,6 +12,7 @@ import type { Foundation, KeyVersions, Page, Range } from "../../foundation/inde
 import { readRecordsWith, type Source, type Span } from "../model/stored.js";
 import type { Table } from "../model/table.js";
 import { type Decoder, Entry } from "./entry.js";
+import { mayRunAppCode } from "./fixed-result.js";
 import { type EntryPage, KnownRecords } from "./known-records.js";
 
 /** A cache without a subscription is given up after this time without a query. */
@@ -44,6 +45,7 @@ export async function readEntries(
 export class RecordCache implements Decoder {
   readonly table: Table;
   readonly deleted: boolean;
+  readonly mayRunAppCode: boolean;
   isAsync = false;
   readonly #foundation: Foundation;
   readonly #budget: Budget;
@@ -63,6 +65,7 @@ export class RecordCache implements Decoder {
   constructor(foundation: Foundation, table: Table, deleted: boolean, budget: Budget) {
     this.table = { ...table, onAsync: () => (this.isAsync = true) };
     this.deleted = deleted;
+    this.mayRunAppCode = mayRunAppCode(table);
     this.#foundation = foundation;
     this.#budget = budget;
     this.#unwatch = foundation.watch(recordsPrefix(table.prefix), (keys) =>
