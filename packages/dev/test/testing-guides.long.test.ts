@@ -38,6 +38,7 @@ const PROGRAMS = [
   "merging",
   "deletes",
   "relations",
+  "moving",
   "manual-order",
   "schemas",
   "record-size",
@@ -71,6 +72,11 @@ async function sync() {
 `;
 /** For the guides that edit a record which both devices have. */
 const GIVEN_RECORD = `const { id } = await todos.insert({ title: "bread" });`;
+const GIVEN_BY_GUIDE: Record<string, string> = {
+  "forms-and-conflicts": GIVEN_RECORD,
+  deletes: GIVEN_RECORD,
+  moving: "const workshop = await app.createSpace(devices[0], {});",
+};
 
 let folder = "";
 
@@ -81,13 +87,13 @@ function programOf(guide: string, text: string): string {
       .replaceAll(/^import (.*) from (.*);$/gm, "const $1 = await import($2);")
       .replaceAll("// Both devices sync.", "await sync();")
       .replaceAll("// The device is online.", "await devices[0].online();")
+      .replaceAll("// Bob's device is online.", "await devices[1].online();")
       // The later of two edits is shown, and a busy machine can delay the time of the first.
       .replaceAll(/^await bobsTodos/gm, "await new Promise((end) => setTimeout(end, 2000)); $&"),
   );
   expect(blocks).not.toEqual([]);
-  const record = ["forms-and-conflicts", "deletes"].includes(guide) ? GIVEN_RECORD : "";
   const steps = blocks.reduceRight((inner, block) => `{\n${block}${inner}}\n`, "");
-  return `${GIVEN}${record}\nawait sync();\n${steps}await app.close();\n`;
+  return `${GIVEN}${GIVEN_BY_GUIDE[guide] ?? ""}\nawait sync();\n${steps}await app.close();\n`;
 }
 
 async function install(name: string, source: string): Promise<void> {

@@ -69,7 +69,13 @@ export * from "./records/plan/delete.js";
 export * from "./records/plan/edit.js";
 export * from "./records/plan/rescue.js";
 export * from "./records/plan/split.js";
-export type { RecordWrite, Requests, Seen, StoredRecord } from "./records/plan/writes.js";
+export {
+  planWriteBack,
+  type RecordWrite,
+  type Requests,
+  type Seen,
+  type StoredRecord,
+} from "./records/plan/writes.js";
 export * from "./records/text-keys.js";
 export { faultOf, type Need, roleNeeded } from "./spaces/check/changes.js";
 export * from "./spaces/check/check.js";

@@ -48,6 +48,8 @@ export interface Edit {
   readonly isExpendable?: boolean | undefined;
   /** Names changes of which each is useless without the earlier ones, as the updates of a text. */
   readonly series?: string | undefined;
+  /** The fields in its key of which only the latest value counts. Only the rules read it. */
+  readonly latestFields?: readonly string[] | undefined;
   /** Set if it writes an earlier value again. `atMs` is then the time of that value. */
   readonly writeBack?: WriteBack | undefined;
   /**
@@ -142,7 +144,11 @@ export interface Row {
    * by their serials.
    */
   readonly aliases: readonly { readonly serial: number; readonly dot: Dot }[];
+  /** What the rules remember of versions that confirmed changes have replaced. */
+  readonly replaced?: readonly Replaced[];
 }
+
+export type Replaced = readonly [hash: number, writtenAtMs: number, replacedAtMs: number];
 
 export const NO_ROW: Row = { versions: [], changes: [], rejected: [], lost: [], aliases: [] };
 
@@ -304,8 +310,9 @@ export class StateChanges implements Patch {
   setRow(key: string, fields: Partial<Row>, row: Row = this.row(key)): void {
     // Spreading takes several times as long, and a first sync sets every row.
     const { versions = row.versions, changes = row.changes, rejected = row.rejected } = fields;
-    const { lost = row.lost, aliases = row.aliases } = fields;
-    this.rows.set(key, { versions, changes, rejected, lost, aliases });
+    const { lost = row.lost, aliases = row.aliases, replaced = row.replaced } = fields;
+    const usual = { versions, changes, rejected, lost, aliases };
+    this.rows.set(key, replaced === undefined ? usual : { ...usual, replaced });
   }
 
   /** @param fields `undefined` removes it from the outbox */

@@ -9,7 +9,7 @@ import type { Dot, VersionVector } from "@vclock/clock";
 import type { Value } from "@vclock/protocol";
 import type { Partitioning } from "@vclock/protocol/internal";
 import type { RecordWrite } from "@vclock/protocol/internal";
-import type { LocalWriteOptions, LocalWritten } from "../api.js";
+import type { LocalStatus, LocalWriteOptions, LocalWritten } from "../api.js";
 import type { Range } from "../device/key-order.js";
 import type { LostRole } from "../rules/spaces/review.js";
 import type { Undone } from "../device/outbox/traces.js";
@@ -65,6 +65,8 @@ export interface Foundation extends Transactional {
   unconfirmed(key: string): readonly UnconfirmedChange[];
   /** Whether the copy has any version from the servers under a prefix. */
   hasVersions(prefix: string): boolean;
+  /** Why the copy may lack a key that the servers have; `undefined` if it has the key's prefix. */
+  findLack(key: string): Lack | undefined;
   /** Says that the user waits for this key or prefix. If it is still loading, it goes first. */
   prefer(key: string): void;
   /** Follows prefixes in one step. @returns `false`, and follows none, if they are too many */
@@ -119,6 +121,12 @@ export interface Foundation extends Transactional {
    * @throws {StoreFullError}
    */
   checkRoom(keys: number, areDeletes: boolean): void;
+  /** Stores nothing, but fails as a write of these keys and values would. */
+  checkWrites(writes: readonly Write[]): Promise<void>;
+  /** Whether `checkRoom` would pass. */
+  hasRoom(keys: number, areDeletes: boolean): boolean;
+  /** Resolves with the status as soon as that passes a test, or else after the timeout. */
+  awaitStatus(passes: (status: LocalStatus) => boolean, timeoutMs: number): Promise<LocalStatus>;
   /** Ends the backoff after a failure, so that the device tries to sync at once. */
   retry(): void;
   /** The device's own clock, which can jump, and a monotonic one, which a suspend may stop. */
@@ -128,6 +136,13 @@ export interface Foundation extends Transactional {
   /** From 0 to 1. */
   random(): number;
 }
+
+/**
+ * - `loading`: the first download of the prefix has not ended.
+ * - `dropped`: this tab has had the prefix, and the copy no longer follows it.
+ * - `reloading`: this tab has had it, and it downloads again.
+ */
+export type Lack = "loading" | "dropped" | "reloading";
 
 export interface ShownVersion {
   readonly dot: Dot;
@@ -221,6 +236,8 @@ export interface KeyOptions extends LocalWriteOptions {
   readonly isExpendable?: boolean | undefined;
   /** If the app discards a pending change, the later ones of the same series are rejected. */
   readonly series?: string | undefined;
+  /** The fields in this key of which only the latest value counts. */
+  readonly latestFields?: readonly string[] | undefined;
   /** The old time of a value that is written back. It then hides no later one. */
   readonly writtenAtMs?: number | undefined;
 }
@@ -235,6 +252,8 @@ export interface WriteOptions {
    * called synchronously, and must not throw.
    */
   readonly onOutcome?: ((outcome: Outcome) => void) | undefined;
+  /** A client calls it with the position of the first sequence that fails. A device stores none. */
+  readonly onFailure?: (error: unknown, at: number) => void;
   /** Ends the calls of `onOutcome`. */
   readonly signal?: AbortSignal;
 }

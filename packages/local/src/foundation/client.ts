@@ -2,7 +2,7 @@
 import { type Access, type KeyUpdate, OutdatedServerError } from "@vclock/sdk";
 import type { LocalWritten } from "../api.js";
 import { randomId } from "../storage/database.js";
-import type { Sequence, Transaction, Transactional, Write } from "./api.js";
+import type { Sequence, Transaction, Transactional, Write, WriteOptions } from "./api.js";
 import { TransactionQueue, type Turn } from "./queue.js";
 
 type PagedClient = Access &
@@ -60,14 +60,18 @@ async function writeGroup(
 async function writeSequences(
   client: PagedClient,
   sequences: readonly Sequence[],
+  { onFailure }: WriteOptions = {},
 ): Promise<LocalWritten[]> {
   const written: LocalWritten[] = [];
   for (let at = 0; at < sequences.length; at += PARALLEL_MAX) {
     const writing = sequences.slice(at, at + PARALLEL_MAX).map(async (groups) => {
       for (const group of groups) written.push(...(await writeGroup(client, group)));
     });
-    await Promise.allSettled(writing);
-    await Promise.all(writing);
+    for (const [offset, result] of (await Promise.allSettled(writing)).entries()) {
+      if (result.status === "fulfilled") continue;
+      onFailure?.(result.reason, at + offset);
+      throw result.reason;
+    }
   }
   return written;
 }
@@ -78,7 +82,7 @@ function transactionsOf(client: PagedClient): Transactional {
   const transactionOf = (turn: Turn): Transaction => {
     const writeAll: Transaction["writeAll"] = async (sequences, options) => {
       await turn.ready;
-      const written = await writeSequences(client, sequences);
+      const written = await writeSequences(client, sequences, options);
       options?.onOutcome?.({ type: "confirmed" });
       return written;
     };

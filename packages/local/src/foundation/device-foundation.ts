@@ -1,18 +1,19 @@
 /** The foundation of a local copy. The copy's own methods are built on it, as its layers are. */
 import type { Dot, VersionVector } from "@vclock/clock";
+import { isWithin } from "@vclock/protocol/internal";
 import type { Values } from "@vclock/sdk/internal";
-import type { LocalWriteOptions } from "../api.js";
+import type { LocalStatus, LocalWriteOptions } from "../api.js";
 import { failureOf } from "../device/failure.js";
 import { learnOwner } from "../device/files/jobs.js";
 import { generationOf } from "../device/files/keeping.js";
 import { hasPendingBarrier } from "../device/housekeeping.js";
 import type { Range } from "../device/key-order.js";
-import { type Owner, sessionOf, timeOf } from "../device/meta.js";
-import { fitsOneRequest } from "../device/outbox/check.js";
+import { listWantedPrefixes, type Owner, sessionOf, timeOf } from "../device/meta.js";
+import { countRoom, fitsOneRequest } from "../device/outbox/check.js";
 import { withdraw } from "../device/outbox/discard.js";
 import { isHeld } from "../device/outbox/holds.js";
 import { type Undone, undoneIn } from "../device/outbox/traces.js";
-import { lease, unfollow } from "../device/prefixes.js";
+import { classifyPrefix, lease, unfollow } from "../device/prefixes.js";
 import { StateChanges } from "../device/state.js";
 import { versionsOf } from "../device/view.js";
 import { type KeyVersions, type Page, Reader } from "../query/reader.js";
@@ -27,7 +28,14 @@ import { isUnsettled } from "../rules/spaces/unsettled.js";
 import type { StepKind } from "../storage/database.js";
 import { UnloadNotes } from "../storage/unload-notes.js";
 import type { Engine } from "../sync/engine.js";
-import type { Foundation, ShownVersion, Transaction, UnconfirmedChange, Write } from "./api.js";
+import type {
+  Foundation,
+  Lack,
+  ShownVersion,
+  Transaction,
+  UnconfirmedChange,
+  Write,
+} from "./api.js";
 import { changeOf } from "./encode.js";
 import type { DeviceFileQueue } from "./file-queue.js";
 import type { Housekeeper } from "./housekeeper.js";
@@ -48,6 +56,9 @@ export class DeviceFoundation implements Foundation {
   readonly #queue = new TransactionQueue();
   readonly #closingJobs = new Set<() => Promise<void>>();
   readonly #syncingJobs = new Set<() => Promise<unknown>>();
+  /** The prefixes whose data this tab has had. */
+  readonly #downloaded = new Set<string>();
+  #copied: readonly string[] = [];
   #owner: Owner;
 
   /** @param engine must be open */
@@ -61,6 +72,7 @@ export class DeviceFoundation implements Foundation {
     this.unloadNotes = typeof storage === "string" ? new UnloadNotes(storage) : undefined;
     this.#owner = engine.state.meta.owner;
     engine.onChange = (rows) => {
+      this.#noteDownloads();
       outcomes.changed(rows);
       this.reader.changed(rows);
       this.housekeeper?.changed();
@@ -71,6 +83,7 @@ export class DeviceFoundation implements Foundation {
       if (hasNewOwner) this.#updateOwnerOfFiles();
       this.fileQueue?.changed(rows, hasNewOwner);
     };
+    this.#noteDownloads();
     this.#updateOwnerOfFiles();
   }
 
@@ -176,6 +189,17 @@ export class DeviceFoundation implements Foundation {
     return this.engine.state.hasVersions(prefix);
   }
 
+  findLack(key: string): Lack | undefined {
+    const { meta } = this.engine.state;
+    if (!this.hasServers || isWithin(meta.copied, key)) return undefined;
+    const prefixes = listWantedPrefixes(meta).filter((prefix) => key.startsWith(prefix));
+    if (prefixes.some((prefix) => classifyPrefix(meta, prefix) !== "loading")) return undefined;
+    // After an eviction, the screen may have the only copy of a record, and a save must store it.
+    const hasHad = meta.syncedAtMs !== undefined && isWithin([...this.#downloaded], key);
+    if (prefixes.length === 0) return hasHad ? "dropped" : undefined;
+    return hasHad ? "reloading" : "loading";
+  }
+
   prefer(key: string): void {
     this.engine.prefer(key);
   }
@@ -254,6 +278,31 @@ export class DeviceFoundation implements Foundation {
     this.#writer.checkRoom(keys, areDeletes);
   }
 
+  checkWrites(writes: readonly Write[]): Promise<void> {
+    return this.#writer.check(writes);
+  }
+
+  hasRoom(keys: number, areDeletes: boolean): boolean {
+    return keys <= countRoom(this.engine.state, areDeletes);
+  }
+
+  async awaitStatus(
+    passes: (status: LocalStatus) => boolean,
+    timeoutMs: number,
+  ): Promise<LocalStatus> {
+    const { monitor } = this.engine;
+    if (passes(monitor.status)) return monitor.status;
+    return new Promise((resolve) => {
+      const end = (): void => {
+        cancel();
+        stop();
+        resolve(monitor.status);
+      };
+      const cancel = this.after(timeoutMs, end);
+      const stop = monitor.listen(() => passes(monitor.status) && end());
+    });
+  }
+
   retry(): void {
     this.engine.retry();
   }
@@ -308,6 +357,12 @@ export class DeviceFoundation implements Foundation {
     const hasWritten = countWrites() > countBefore;
     // After an abort, this throws.
     if (hasWritten || isLoading || signal?.aborted) await this.engine.synced(signal);
+  }
+
+  #noteDownloads(): void {
+    const { copied } = this.engine.state.meta;
+    if (copied !== this.#copied) for (const prefix of copied) this.#downloaded.add(prefix);
+    this.#copied = copied;
   }
 
   /** Any tab does this, because the user may sign in where the files are not open. */

@@ -7,13 +7,19 @@ import type { LocalWriteOptions, LocalWritten } from "../api.js";
 import { failureOf } from "../device/failure.js";
 import type { Meta } from "../device/meta.js";
 import { type Asked, type Call, Calls } from "../device/outbox/calls.js";
-import { checkEdits, checkGroupSize, checkRoom } from "../device/outbox/check.js";
+import {
+  bytesOf,
+  checkEdits,
+  checkGroupSize,
+  checkRoom,
+  findSizeError,
+} from "../device/outbox/check.js";
 import { Tracker } from "../device/outbox/tracking.js";
 import type { StateChanges, Edit } from "../device/state.js";
 import { encodeValue } from "../device/view.js";
 import { randomId, type StepKind } from "../storage/database.js";
 import type { Engine } from "../sync/engine.js";
-import type { KeyOptions, Sequence, WriteOptions } from "./api.js";
+import type { KeyOptions, Sequence, Write, WriteOptions } from "./api.js";
 import type { Outcomes } from "./outcomes.js";
 import type { Turn } from "./queue.js";
 
@@ -79,6 +85,20 @@ export class Writer {
     await this.#store(turn, [calls], [], "edit");
   }
 
+  async check(writes: readonly Write[]): Promise<void> {
+    checkGroupSize(writes.length);
+    const edits: Pick<Edit, "key" | "value">[] = [];
+    for (const [key, value, options] of writes) {
+      this.#asked(key, options, false);
+      edits.push({
+        key,
+        value: value === remove ? undefined : await this.#values.codec.encode(key, value),
+      });
+    }
+    const excess = findSizeError(bytesOf(edits), this.#engine.options.valueBytesMax);
+    if (excess !== undefined) throw excess;
+  }
+
   checkRoom(keys: number, areDeletes: boolean): void {
     try {
       checkRoom(this.#engine.state, keys, areDeletes);
@@ -99,9 +119,16 @@ export class Writer {
   #asked(key: string, options: KeyOptions | undefined, isInternal: boolean): Asked {
     checkKey(key);
     if (!isInternal) checkWithin(this.#engine.prefixes, key);
-    const { ttlMs, context, isExpendable, series, writtenAtMs } = options ?? {};
+    const { ttlMs, context, isExpendable, series, latestFields, writtenAtMs } = options ?? {};
     const checked = { ttlMs: checkTtl(ttlMs), context: checkContext(context) };
-    return { key, ...checked, isExpendable, series, writtenAtMs };
+    return {
+      key,
+      ...checked,
+      isExpendable,
+      series,
+      writtenAtMs,
+      ...(latestFields && { latestFields }),
+    };
   }
 
   #begin(group: readonly Asked[]): Call[] {

@@ -226,8 +226,8 @@ export interface Collection<T, Input = T> {
   /** @throws {InvalidValueError | RecordExistsError} */
   insert(fields: Input & { readonly id?: string | undefined }): Promise<StoredRecord<T>>;
   /**
-   * Checks all records, and then stores them. Unlike a transaction, it takes as many as can wait
-   * for the servers, and other users can see some before the rest.
+   * Checks all records, and then stores them. Unlike a transaction, other users can see some
+   * before the rest. Offline, it takes only as many as can wait for the servers.
    * @throws {InvalidValueError | RecordExistsError | StoreFullError}
    */
   insertMany(

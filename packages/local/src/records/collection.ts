@@ -13,10 +13,13 @@ import type {
   InvalidRecord,
   LocalCollection,
   RecordTransaction,
+  StoredRecord,
 } from "./api.js";
-import { apply, applySeparately, type Change } from "./write/apply.js";
+import { apply, type Change } from "./write/apply.js";
+import { applySeparately } from "./write/batch.js";
+import { atIndex } from "./write/store.js";
 import { purge, remove, restore } from "./write/changes.js";
-import { insert, upsert } from "./write/insert.js";
+import { copy, insert, upsert } from "./write/insert.js";
 import { newId } from "./model/ids.js";
 import { idIn, isForeign } from "./model/authors.js";
 import { type AnyRecord, decode, fieldVersion } from "./model/decode.js";
@@ -96,6 +99,32 @@ export async function transact<R>(build: (transaction: RecordTransaction) => R):
   return result;
 }
 
+/**
+ * Inserts a copy of a record, as when it moves to another space. Unlike `insert`, it keeps the
+ * fields that only a newer app knows, and the values in conflict.
+ *
+ * @param into has the same options as the record's own collection
+ * @param changes fields in which the copy differs. Without an `id`, it has that of the record
+ * @throws {InvalidValueError | RecordExistsError}
+ * @example
+ * await insertCopy(archive, item, { shelf: "B2" });
+ */
+export async function insertCopy<T, Input>(
+  into: Collection<T, Input>,
+  record: NoInfer<StoredRecord<T>>,
+  changes?: NoInfer<Partial<Input>> & { readonly id?: string | undefined },
+): Promise<void> {
+  const { table } = into as unknown as Records;
+  await apply([copy(table, baseOf(record, "insertCopy"), changes ?? {})]);
+}
+
+function baseOf(record: object, caller: string): EditBase {
+  const base = EditBase.of(Object(record) as object);
+  if (base !== undefined) return base;
+  const hint = "A copy of a record, as from { ...record } or JSON, has only its values.";
+  throw new InvalidOptionError(`${caller} needs a record that a collection returned`, { hint });
+}
+
 type DeleteOptions = { readonly forever?: boolean | undefined };
 
 function deleteChange(table: Table, record: Target, options: DeleteOptions = {}): Change {
@@ -127,9 +156,14 @@ export class Records {
     if (typeof all?.[Symbol.iterator] !== "function")
       throw new InvalidOptionError("insertMany needs an array of records");
     const records: AnyRecord[] = [];
-    await applySeparately(
-      Array.from(all, (fields, at) => insert(this.table, fields, (made) => (records[at] = made))),
-    );
+    const changes = Array.from(all, (fields, index): Change => {
+      try {
+        return { ...insert(this.table, fields, (made) => (records[index] = made)), index };
+      } catch (error) {
+        throw atIndex(error, index);
+      }
+    });
+    await applySeparately(changes);
     return records;
   }
 
@@ -191,12 +225,7 @@ export class Records {
   }
 
   versionOf(record: AnyRecord, field: string): FieldVersion<unknown> | undefined {
-    const base = EditBase.of(record);
-    if (base === undefined) {
-      const hint = "A copy of a record, as from { ...record } or JSON, has only its values.";
-      throw new InvalidOptionError("versionOf needs a record that a collection returned", { hint });
-    }
-    const { id, named } = base.opened;
+    const { id, named } = baseOf(record, "versionOf").opened;
     const [latest] = mergedVersions(new FieldsView(this.table, id, named).stored(field));
     return latest?.dot && fieldVersion(latest, record[field]);
   }

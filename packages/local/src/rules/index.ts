@@ -10,7 +10,9 @@ import type { RecordsMeta } from "./records/collections.js";
 import { dropDefaultsAfterPull } from "./records/defaults.js";
 import { replaceEqualSiblings } from "./records/equal-siblings.js";
 import { linkRecords } from "./records/order.js";
+import { rejectAfterInserts } from "./records/rejected-insert.js";
 import { RowsOfRecords } from "./records/removed.js";
+import { noteReplacedAfterPull } from "./records/replaced.js";
 import { rescueAfterPull } from "./records/rescue.js";
 import { forgetSpares, keepSparesAfterPull } from "./records/spares.js";
 import { giveUpWriteBack, takeOutOfWriteBack } from "./records/write-back.js";
@@ -45,6 +47,7 @@ export const RULES: Rules = {
     dropDefaultsAfterPull(delta);
     const records = new RowsOfRecords(delta.meta);
     for (const [key, row] of replaced) records.add(key, row);
+    noteReplacedAfterPull(delta, records.byHead, sent, nowMs);
     records.addDeletes(delta, sent);
     records.addArrived(delta, sent);
     // Spares are the values that a delete has removed from a record that the user is editing. They
@@ -71,7 +74,12 @@ export const RULES: Rules = {
     const error = explainRefusal(first, refusal);
     reject(delta, group, first.isRetry ? { ...error, detail: "maybe-applied" } : error);
     rejectAfterRemovals(delta, group, error);
+    RULES.rejectDependents(delta, [group], error);
     forgetSpares(delta);
+  },
+  rejectDependents(delta, groups, error) {
+    for (const group of rejectAfterInserts(delta, groups, error))
+      rejectAfterRemovals(delta, group, error);
   },
   afterRefusal: endRefusedSeries,
   afterDrop(delta, group, error) {

@@ -145,6 +145,7 @@ function isPlain(row: Row): boolean {
   const { versions, aliases } = row;
   const [version] = versions;
   if (version === undefined || versions.length > 1 || aliases.length > 1) return false;
+  if (row.replaced !== undefined) return false;
   const isAlone = aliases.every(({ dot }) => dotsEqual(dot, version.dot)) && !isEdited(row);
   // A difference of fractions would not add up exactly.
   const isWhole = Number.isInteger(version.writtenAtMs ?? 0);

@@ -1,12 +1,12 @@
 /** Calls with very many records are counted before they are checked. @see SPEC.md D-7 */
 import { createCollection } from "@tanstack/db";
-import { expect, it } from "vitest";
+import { describe, expect, it } from "vitest";
 import { z } from "zod";
 import type { Local } from "../../src/index.js";
 import { collection, transact } from "../../src/records.js";
 import { collectionOptions } from "../../src/tanstack.js";
 import { clientOf, startCluster } from "../support/servers.js";
-import { all, open } from "../support/world.js";
+import { all, eventually, open, startWorld } from "../support/world.js";
 
 const FULL = { code: "VC_STORE_FULL", detail: "device-full" };
 /** With its head, a record of these fields has 500 keys. */
@@ -24,7 +24,7 @@ function notesOf(store: Local, defaults: object = {}) {
   return { notes: collection(store, "a/notes/", { schema }), checks };
 }
 
-it("insertMany refuses too many records without checking one, and reports that", async () => {
+it("offline, insertMany refuses too many records without checking one, and reports that", async () => {
   const local = await open();
   const events: string[] = [];
   local.onEvent(({ type }) => type === "status" || events.push(type));
@@ -75,4 +75,60 @@ it.each(["device", "backend"])("a %s stops checking a transaction that cannot fi
     message: "A transaction of 20000 records is too large; about 333 such records fit",
   });
   expect(checks.count).toBeLessThan(5_000);
+});
+
+describe("online, an insertMany that exceeds the outbox", { timeout: 240_000 }, () => {
+  const rows = times(21_000, (at) => ({ a: at, b: 2, c: 3, d: 4 }));
+
+  it("stores all in parts, even just after the copy has opened", async () => {
+    const world = await startWorld();
+    const { local } = await world.device();
+    let pendingMax = 0;
+    local.onEvent(() => (pendingMax = Math.max(pendingMax, local.status.pending)));
+    const { notes } = notesOf(local);
+    const inserting = notes.insertMany([...rows, { id: "last", a: 0 }]);
+    const editing = notes.update("last", { a: 1 });
+    await local.update("a/other", 1);
+    await Promise.all([editing, local.synced()]);
+    expect(await inserting).toHaveLength(21_001);
+    const stored = await all(notesOf((await world.client()) as never).notes.list());
+    expect(stored.map(({ a }) => a)).toEqual([...rows.keys(), 1]);
+    expect(pendingMax).toBeLessThan(50_000);
+  });
+
+  it("stores nothing if its last record is invalid", async () => {
+    const { local } = await (await startWorld()).device();
+    const { notes } = notesOf(local);
+    await expect(notes.insertMany([...rows, { a: new Map() }])).rejects.toThrow("index 21000");
+    expect(await all(notes.list())).toEqual([]);
+  });
+
+  it("says how many it has stored if the connection stays away", async () => {
+    const { local, goOffline } = await (await startWorld()).device();
+    const { notes } = notesOf(local);
+    const failure = notes.insertMany(rows).catch((error) => error);
+    await eventually(() => expect(local.status.pending).toBeGreaterThan(0)).then(goOffline);
+    expect(await failure).toMatchObject({ ...FULL, applied: "unknown" });
+    const { length } = await all(notes.list());
+    expect((await failure).message).toContain(`first ${length} of 21000`);
+  });
+});
+
+it.each([
+  ["fails the schema", { a: 1 }, "VC_INVALID_VALUE"],
+  ["is no object", null, "VC_INVALID_VALUE"],
+  ["cannot be stored", { a: "", b: new Map() }, "VC_INVALID_VALUE"],
+  ["is too large", { a: "x".repeat(2 << 20) }, "VC_TOO_LARGE"],
+  ["has a bad id", { id: "}", a: "" }, "VC_INVALID_KEY"],
+  ["repeats an id", { id: "first", a: "" }, "VC_INVALID_OPTION"],
+  ["exists", { id: "old", a: "" }, "VC_RECORD_EXISTS"],
+])("insertMany names a record that %s", async (_, row, code) => {
+  const notes = collection(await open(), "a/", { schema: z.looseObject({ a: z.string() }) });
+  await notes.insert({ id: "old", a: "" });
+  const inserting = notes.insertMany([{ id: "first", a: "" }, row as never, { a: "" }]);
+  await expect(inserting).rejects.toMatchObject({
+    code,
+    message: expect.stringContaining("index 1"),
+  });
+  expect(await all(notes.list())).toHaveLength(1);
 });

@@ -5,6 +5,7 @@ import { z } from "zod";
 import { collection, transact } from "../../src/records.js";
 import { cardsOf, LAYOUTS, MERGE, startBoard, warnings } from "../support/cards.js";
 import { conflictsOf } from "../support/records.js";
+import { clientOf } from "../support/servers.js";
 import { all, open, openLinked } from "../support/world.js";
 
 describe.each(LAYOUTS)("with %o", (layout) => {
@@ -139,6 +140,23 @@ describe("the default of an upsert", () => {
     await settings.upsert({ id: "1" });
     await cy.sync();
     expect(await settings.get("1")).toEqual({ id: "1", theme: "dark" });
+  });
+
+  test.each(["device", "backend"])("by a %s conflicts with no later choice", async (by) => {
+    const { ann, bob, sync, cluster } = await startBoard();
+    const first = by === "device" ? ann.local : await clientOf(cluster.ports, "ann");
+    const [anns, bobs] = [first, bob.local].map((each) => collection(each, "a/new/", { schema }));
+    await bob.goOffline();
+    await anns.upsert({ id: "1" });
+    await anns.upsert({ id: "2", theme: "light" });
+    for (const id of ["1", "2"]) await bobs.upsert({ id, theme: "dark" });
+    await sync();
+    for (const settings of [anns, bobs]) {
+      expect(await settings.get("1")).toEqual({ id: "1", theme: "dark" });
+      expect(conflictsOf(await settings.get("2"))).toEqual({ theme: ["dark", "light"] });
+    }
+    await bobs.update("1", { theme: "blue" });
+    expect(await bobs.get("1")).toEqual({ id: "1", theme: "blue" });
   });
 
   test("takes the place of a value that its user has deleted for good", async () => {

@@ -8,11 +8,16 @@ import { collection } from "../../src/records.js";
 import { LAYOUTS, warnings } from "../support/cards.js";
 import { open } from "../support/world.js";
 
-const Step = z.object({ id: z.string().optional(), text: z.string() });
+const Step = z.object({
+  id: z.string().optional(),
+  text: z.string(),
+  done: z.boolean().optional(),
+});
 const NewStep = Step.extend({ owner: z.string().optional() });
 const [A, B, C] = [{ text: "a" }, { text: "b" }, { text: "c" }];
 const ANNS = { ...A, owner: "ann" };
 const BOBS = { ...B, owner: "bob" };
+const ticked = <Item>(item: Item) => ({ ...item, done: true });
 
 describe.each([...LAYOUTS, { merge: { plan: "fields" } } as const])("with %o", (options) => {
   /** @returns the shown list, and those in conflict with it, as the newer app sees them */
@@ -30,6 +35,26 @@ describe.each([...LAYOUTS, { merge: { plan: "fields" } } as const])("with %o", (
 
   test.each([
     ["moved and added", [ANNS, BOBS], [B, C, A], [BOBS, C, ANNS]],
+    ["ticked", [ANNS, BOBS], [A, ticked(B)], [ANNS, ticked(BOBS)]],
+    ["ticked and moved", [ANNS, BOBS], [B, C, ticked(A)], [BOBS, C, ticked(ANNS)]],
+    [
+      "ticked with all others, and sorted",
+      [ANNS, BOBS],
+      [B, A].map(ticked),
+      [BOBS, ANNS].map(ticked),
+    ],
+    [
+      "ticked beside its twin",
+      [ANNS, { ...BOBS, ...A }],
+      [ticked(A), A],
+      [ticked(ANNS), { ...BOBS, ...A }],
+    ],
+    [
+      "renamed in its place",
+      [ticked(ANNS), BOBS],
+      [ticked(C), B],
+      [ticked({ ...ANNS, ...C }), BOBS],
+    ],
     ["removed", [ANNS, BOBS], [B], [BOBS]],
     ["replaced, and had no such field", [ANNS, B], [A, C], [ANNS, C]],
     [
@@ -45,6 +70,12 @@ describe.each([...LAYOUTS, { merge: { plan: "fields" } } as const])("with %o", (
 
   test.each([
     ["replaced or edited", [ANNS, BOBS], [A, C], [ANNS, C]],
+    [
+      "removed while another is added",
+      [ANNS, BOBS].map(ticked),
+      [B, C].map(ticked),
+      [BOBS, C].map(ticked),
+    ],
     ["one of two that look alike", [ANNS, { ...A, owner: "bob" }], [A], [ANNS]],
   ])("if an item without an id is %s, the earlier list stays", async (_, before, after, shown) => {
     const warned = warnings();

@@ -3,8 +3,9 @@ import { CausalContext, VersionVector } from "@vclock/clock";
 import { remove } from "@vclock/sdk";
 import { updateStamped } from "@vclock/sdk/internal";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
+import { memoryStorage } from "../../src/index.js";
 import { collection } from "../../src/records.js";
-import { Card, cardsOf, MERGE, RIGHTS, startBoard } from "../support/cards.js";
+import { Card, cardsOf, LAYOUTS, MERGE, RIGHTS, startBoard } from "../support/cards.js";
 import { conflictsOf, racing } from "../support/records.js";
 import { clientOf } from "../support/servers.js";
 import { all } from "../support/world.js";
@@ -27,21 +28,71 @@ test("a rescue keeps the title that the editor has not seen, and an undo all of 
   expect(conflictsOf(await bob.card())).toEqual({ title: ["Bob's", "Cat's"] });
 });
 
-test.each([
-  ["its id", { title: ["bread", "rye"] }],
-  ["the record", {}],
-])("restore with %s, after an edit has survived the delete", async (given, conflicts) => {
-  const { ann, bob, sync, part } = await startBoard();
-  await part();
-  await ann.cards.delete("1");
-  await bob.cards.update("1", { title: "rye" });
-  await sync();
-  const card = await ann.card();
-  expect(conflictsOf(card)).toEqual({ $deleted: [true] });
-  await ann.cards.restore(given === "its id" ? "1" : card);
-  await sync();
-  const restored = await bob.card();
-  expect([restored.title, conflictsOf(restored)]).toEqual(["rye", conflicts]);
+describe.each(LAYOUTS)("restore, after an edit has survived the delete, with %o", (layout) => {
+  test.each([
+    ["its id", {}],
+    ["the kept record", {}],
+    ["the deleted record", { title: ["bread", "rye"] }],
+  ] as const)("gets %s", async (given, conflicts) => {
+    const { ann, bob, sync, part } = await startBoard(layout);
+    await part();
+    const deleted = await ann.card();
+    await ann.cards.delete("1");
+    await bob.cards.update("1", { title: "rye" });
+    await sync();
+    const kept = await ann.card();
+    expect(conflictsOf(kept)).toEqual({ $deleted: [true] });
+    const targets = { "its id": "1", "the kept record": kept, "the deleted record": deleted };
+    await ann.cards.restore(targets[given]);
+    await sync();
+    const restored = await bob.card();
+    expect([restored.title, conflictsOf(restored)]).toEqual(["rye", conflicts]);
+  });
+
+  test("drops no edit that the editor cannot have seen", async () => {
+    const { ann, bob, sync, part } = await startBoard(layout);
+    await part();
+    await ann.cards.update("1", { title: "toast" });
+    await ann.cards.delete("1");
+    await bob.cards.update("1", { title: "rye" });
+    await sync();
+    await ann.cards.restore("1");
+    expect(conflictsOf(await ann.card())).toEqual({ title: ["rye", "toast"] });
+  });
+});
+
+describe("a delete that arrives after the edit has synced", () => {
+  test.each([1, 30])(
+    "brings back nothing that %i saves replaced before a reload",
+    async (saves) => {
+      const { ann, device } = await startBoard({ merge: MERGE });
+      await ann.cards.update("1", { assignee: "ann", labels: ["food", "urgent"] });
+      await ann.sync().then(ann.goOffline);
+      await ann.cards.delete("1");
+      const storage = memoryStorage();
+      const cy = await device("cy", { storage });
+      await cy.sync();
+      await cy.cards.update("1", { assignee: undefined, labels: ["food"] });
+      for (let at = 1; at <= saves; at++)
+        await cy.cards.update("1", { title: `${at}` }).then(cy.sync);
+      const saved = await cy.card();
+      await cy.local.close();
+      await ann.sync();
+      await (await device("cy", { storage })).sync().then(ann.sync);
+      const { $conflicts, ...card } = await ann.card();
+      expect([card, conflictsOf({ $conflicts })]).toEqual([saved, { $deleted: [true] }]);
+    },
+  );
+
+  test("keeps a value that the deleter has set again", async () => {
+    const { ann, bob, sync } = await startBoard();
+    await ann.goOffline();
+    await bob.cards.update("1", { title: "rye" }).then(bob.sync);
+    for (const title of ["toast", "bread"]) await ann.cards.update("1", { title });
+    await ann.cards.delete("1");
+    await sync();
+    expect(conflictsOf(await ann.card())).toEqual({ title: ["bread", "rye"], $deleted: [true] });
+  });
 });
 
 test.each(["ann", "bob"] as const)(

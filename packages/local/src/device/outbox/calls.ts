@@ -15,7 +15,7 @@ const UNDO: WriteBack = { by: "undo" };
 
 export interface Asked extends Pick<
   Edit,
-  "key" | "amount" | "context" | "isExpendable" | "series"
+  "key" | "amount" | "context" | "isExpendable" | "series" | "latestFields"
 > {
   readonly ttlMs?: number | undefined;
   /** The time of a value that is written back. */

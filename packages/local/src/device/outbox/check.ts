@@ -40,11 +40,16 @@ export function checkGroupSize(keys: number): void {
 }
 
 /**
+ * For how many more keys the outbox has room.
  * @param areDeletes deletes have a higher limit, so that they can replace pending changes
- * @throws {StoreFullError} unless the outbox has room for so many more keys
  */
+export function countRoom(state: StateChanges["base"], areDeletes: boolean): number {
+  return (areDeletes ? 2 : 1) * OUTBOX_MAX - state.pendingCount - state.rejectedCount;
+}
+
+/** @throws {StoreFullError} unless the outbox has room for so many more keys */
 export function checkRoom(state: StateChanges["base"], keys: number, areDeletes: boolean): void {
-  const room = (areDeletes ? 2 : 1) * OUTBOX_MAX - state.pendingCount - state.rejectedCount;
+  const room = countRoom(state, areDeletes);
   if (keys <= room) return;
   const [message, hint] =
     room > 0

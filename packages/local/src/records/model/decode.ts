@@ -40,6 +40,8 @@ interface Reading {
   readonly deleted?: boolean | undefined;
 }
 
+/** Servers date a default back by 90 days (R-18), and its head by the time that it has waited. */
+const DEFAULT_AGE_MS_MIN = 60 * 24 * 3_600_000;
 const INCOMPLETE = "It is incomplete: an edit has outlived a delete, or an insert was rejected";
 
 /** Never throws for what another user has stored. @returns `undefined` if there is no record */
@@ -60,7 +62,9 @@ export async function decode(
   const reason = "reason" in checked ? checked.reason : undefined;
   const shown = onlyFields(output);
 
-  const conflicts = await conflictsOf(table, versions, shown, reason === undefined);
+  const chosen =
+    stored.heads.length > 1 ? await withoutDefaults(table, stored, versions) : versions;
+  const conflicts = await conflictsOf(table, chosen, shown, reason === undefined);
   if (deletes.length > 0 && state !== "deleted")
     conflicts.set(
       "$deleted",
@@ -124,6 +128,37 @@ export async function choiceOf(
   if (checked.type === "valid") return { value: own(checked.fields, field) };
   // It is a real edit, which only does not fit the shown values of the other fields.
   return checked.mistyped(field) ? undefined : { value: copyOf(version.value) };
+}
+
+/**
+ * Ann and Bob both upsert a new id, and only Bob sets `done`. Ann's upsert has stored the default,
+ * which is no choice of hers, and so no conflict. It is recognised by its date, which lies long
+ * before the head that she wrote with it.
+ */
+async function withoutDefaults(
+  table: Table,
+  { heads }: Readable,
+  versions: VersionsByField,
+): Promise<VersionsByField> {
+  const isDatedBack = ({ user, writtenAt }: RecordVersion): boolean =>
+    heads.some(
+      (head) =>
+        head.user === user && Number(head.writtenAt) - Number(writtenAt) > DEFAULT_AGE_MS_MIN,
+    );
+  const chosen = new Map(versions);
+  for (const [field, siblings] of versions) {
+    // After an undo, the shown value can be that old too.
+    if (siblings.findIndex(isDatedBack) < 1) continue;
+    const checked = await check(table, patched(contentOf(versions), { [field]: undefined }));
+    if (checked.type !== "valid") continue;
+    const isDefault = (each: RecordVersion): boolean =>
+      isDatedBack(each) && isSame(valueOfVersion(each), own(checked.fields, field));
+    chosen.set(
+      field,
+      siblings.filter((each, at) => at === 0 || !isDefault(each)),
+    );
+  }
+  return chosen;
 }
 
 async function conflictsOf(

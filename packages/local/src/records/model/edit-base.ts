@@ -7,7 +7,7 @@
  *
  * @see SPEC.md C-2
  */
-import { CausalContext } from "@vclock/clock";
+import { CausalContext, dotsEqual } from "@vclock/clock";
 import {
   among,
   fieldKey,
@@ -185,11 +185,17 @@ export class EditBase {
 
   /**
    * Whether the shown value of a name has failed, so that another is the first in {@link named}.
+   * The two names of a renamed field count as one.
    */
   hasMovedUp(name: string): boolean {
-    const [shown, ...others] = this.opened.named.get(name) ?? [];
-    const first = others.length > 0 ? this.named.get(name)?.[0] : undefined;
-    if (first === undefined || !others.includes(first)) return false;
+    const field = fieldOfName(this.#table, name);
+    const versionsIn = (named: VersionsByField): readonly RecordVersion[] =>
+      isReserved(name)
+        ? (named.get(name) ?? [])
+        : new FieldsView(this.#table, this.opened.id, named).stored(field).original;
+    const [shown, ...others] = versionsIn(this.opened.named);
+    const first = others.length > 0 ? versionsIn(this.named)[0] : undefined;
+    if (!first?.dot || !others.some(({ dot }) => dot && dotsEqual(dot, first.dot))) return false;
     return !isSame(valueOfVersion(first), valueOfVersion(shown));
   }
 

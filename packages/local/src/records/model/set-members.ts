@@ -19,11 +19,16 @@ const FILE_KEY = /\{([0-9a-v]{20})\}$/;
 /** `undefined` if a set cannot hold the value. */
 export function idOfMember(value: unknown): string | undefined {
   if (isScalar(value)) return JSON.stringify(value);
-  if (!isPlainObject(value) || Object.keys(value).length !== 4) return undefined;
+  if (!isFileReference(value) || Object.keys(value).length !== 4) return undefined;
+  return JSON.stringify({ file: FILE_KEY.exec(value.key)?.[1] });
+}
+
+export function isFileReference(value: unknown): value is { readonly key: string } {
+  if (!isPlainObject(value)) return false;
   const { key, size, type, hash } = value;
-  const isFile = typeof size === "number" && [key, type, hash].every(isString);
-  const file = isFile ? FILE_KEY.exec(key as string)?.[1] : undefined;
-  return file && JSON.stringify({ file });
+  return (
+    typeof size === "number" && [type, hash].every(isString) && isString(key) && FILE_KEY.test(key)
+  );
 }
 
 /** The id in the parsed name of a part. */

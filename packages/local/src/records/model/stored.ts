@@ -17,13 +17,22 @@ import {
   utf8Length,
 } from "@vclock/protocol/internal";
 import { InvalidKeyError, type ReadResult } from "@vclock/sdk";
-import { compareKeys, type KeyVersions, type Page, type Range } from "../../foundation/index.js";
+import {
+  compareKeys,
+  type KeyVersions,
+  type Lack,
+  type Page,
+  type Range,
+} from "../../foundation/index.js";
 
 const PAGE_KEYS = 1_000;
 /** A guess, for the size of a page. */
 const KEYS_PER_RECORD = 8;
 
-export type Stored = AssembledRecord<ReadResult<unknown>>;
+export type Stored = AssembledRecord<ReadResult<unknown>> & {
+  /** Set for a change, if the record may be absent or broken only on this device. */
+  readonly lack?: Lack | undefined;
+};
 /** A record without the contexts of its keys. It can be shown, but no change can be planned. */
 export type Readable = AssembledRecord<KeyVersions>;
 

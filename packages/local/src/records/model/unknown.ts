@@ -3,13 +3,13 @@
  * new app stores `{ city: "Oslo", floor: 3 }`. Ann's old one shows only the city, and she changes
  * it. The floor must stay.
  *
- * In a list, that needs to know which item was which. An item is recognised by its `id`, or by its
- * unchanged value. Any other may be an edit of an old item, or a new one in its place, so it gets
- * no properties, and the caller is told.
+ * In a list, that needs to know which item was which. One that `list-items.ts` does not recognise
+ * may be an edit of an old item, or a new one. So it gets no properties, and the caller is told.
  *
  * @see SPEC.md C-8
  */
 import { isPlainObject, own } from "@vclock/protocol/internal";
+import { findOrigins, isSameItem } from "./list-items.js";
 import { isSame, withPropertiesOf } from "./values.js";
 
 /**
@@ -52,22 +52,20 @@ function itemsWithUnknown(
   const storedAt = (at: number): unknown =>
     [stored[at], ...stored].find((each) => each !== undefined && isStoredAs(shown[at], each)) ??
     (stored.length === shown.length ? stored[at] : undefined);
-  const gone = new Set(shown.keys());
-  const added: unknown[] = [];
-  const items = edited.map((item) => {
-    for (const at of gone)
-      if (isSameItem(item, shown[at]) && gone.delete(at))
-        return withUnknown(item, storedAt(at), shown[at], onDoubt);
-    added.push(item);
-    return item;
-  });
+  const origins = findOrigins(edited, shown);
+  const items = origins.map((origin, at) =>
+    origin === undefined
+      ? edited[at]
+      : withUnknown(edited[at], storedAt(origin), shown[origin], onDoubt),
+  );
+  const gone = [...shown.keys()].filter((at) => !origins.includes(at));
   // Of two items that look alike, the user may have removed either.
   const mayLiveOn = (at: number): boolean =>
-    added.length > 0 || edited.some((each) => isSame(each, shown[at]));
+    origins.includes(undefined) || edited.some((each) => isSame(each, shown[at]));
   // An id that is not stored, as from a default, differs in each read.
   const lacksId = (at: number): boolean =>
     [shown[at], storedAt(at)].some((each) => own(each, "id") === undefined);
-  if ([...gone].some((at) => lacksId(at) && mayLiveOn(at) && hasUnknown(storedAt(at), shown[at])))
+  if (gone.some((at) => lacksId(at) && mayLiveOn(at) && hasUnknown(storedAt(at), shown[at])))
     onDoubt();
   return items;
 }
@@ -75,8 +73,4 @@ function itemsWithUnknown(
 /** Whether a schema has made this item from the stored one, by adding and stripping properties. */
 function isStoredAs(shown: unknown, stored: unknown): boolean {
   return isSameItem(stored, shown) || isSame(withPropertiesOf(shown, stored), shown);
-}
-
-function isSameItem(a: unknown, b: unknown): boolean {
-  return isSame(own(a, "id") ?? a, own(b, "id") ?? b);
 }

@@ -166,16 +166,20 @@ async function editsOfUpdate(
     empty: isAbsent ? await emptyOriginal(table, edited, field) : undefined,
   });
   const keepsConflict = !resolves && !isSet && table.merge.get(field) !== "latest";
-  return keepsConflict ? edits.map((each) => keepingMovedUp(base, each)) : edits;
+  return keepsConflict ? keepingMovedUp(base, edits) : edits;
 }
 
 /**
  * Ann's form shows her "rye", in conflict with "toast". If "rye" is rejected, the form has still
  * not shown "toast" in its place. So her next value must not replace it, although a removal may.
  */
-function keepingMovedUp(base: EditBase, edit: NameEdit): NameEdit {
-  const keeps = edit.values.length > 0 && base.hasMovedUp(edit.name);
-  return keeps ? { ...edit, replaces: () => false } : edit;
+function keepingMovedUp(base: EditBase, edits: readonly NameEdit[]): NameEdit[] {
+  // A new value of a renamed field comes with a removal under its other name.
+  const setsOriginal = edits.some(({ name, values }) => isField(name) && values.length > 0);
+  return edits.map((edit) => {
+    const setsValue = isField(edit.name) ? setsOriginal : edit.values.length > 0;
+    return setsValue && base.hasMovedUp(edit.name) ? { ...edit, replaces: () => false } : edit;
+  });
 }
 
 /** Many schemas drop the fields that they do not know, which would hide a typing mistake. */

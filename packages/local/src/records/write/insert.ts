@@ -5,25 +5,41 @@
  * @see SPEC.md C-1, C-8
  */
 import {
+  dated,
+  type DatedValue,
   DEFAULT_WRITTEN_AT_MS,
   fieldKey,
   type Fields,
+  isSameData,
   own,
   planInsert,
+  planWriteBack,
   type RecordWrite,
+  valueOfVersion,
+  type VersionsByField,
 } from "@vclock/protocol/internal";
 import { RecordExistsError } from "../api.js";
 import { authorField, idIn } from "../model/authors.js";
 import type { AnyRecord } from "../model/decode.js";
 import { EditBase, tick } from "../model/edit-base.js";
-import { originalNames, exists, unstored } from "../model/fields.js";
+import {
+  afterEdits,
+  contentOf,
+  exists,
+  FieldsView,
+  isField,
+  originalNames,
+  unstored,
+} from "../model/fields.js";
 import { defaultIdOf, newId } from "../model/ids.js";
 import { partsOfOriginal } from "../model/parts.js";
-import { fieldsOf } from "../model/schema.js";
+import { check, fieldsOf, valid } from "../model/schema.js";
 import type { Stored } from "../model/stored.js";
 import { type Table, warn } from "../model/table.js";
-import type { Change, Plan } from "./apply.js";
-import { checkNew } from "./edits.js";
+import type { Change } from "./apply.js";
+import type { Plan } from "./store.js";
+import { checkNew, editsOfUpdates } from "./edits.js";
+import { checkMoveAfterInsert, warnOfForeignFiles } from "./moves.js";
 import { noteSave } from "./recent.js";
 import { targetOfId } from "./target.js";
 import { update } from "./update.js";
@@ -40,8 +56,7 @@ export function insert(table: Table, given: object, inserted?: (made: AnyRecord)
   const id = passedId ?? idIn(table, defaultId ?? newId());
   const isNew = passedId === undefined && defaultId === undefined;
   const plan = async (now: Stored, tableInTransaction: Table): Promise<Plan> => {
-    if (exists(table, now))
-      throw new RecordExistsError(`${now.key} exists`, { hint: "Use update or upsert." });
+    checkAbsent(table, now);
     const { content, shown, hasId } = await checkNew(tableInTransaction, fields);
     if (hasId && isNew) warn(table, UNUSED_ID);
     const { stored, isOneKey } = layoutOf(table, content, isNew ? [] : Object.keys(content));
@@ -49,7 +64,10 @@ export function insert(table: Table, given: object, inserted?: (made: AnyRecord)
     const heads = [unstored(isOneKey ? stored : true)];
     const base = new EditBase(table, { id, named, heads, shown, isChecked: true }, tick());
     inserted?.(base.attachTo({ id, ...shown, ...authorField(table, id) }));
-    return { writes: planInsert(now, stored, isOneKey), done: () => noteSave(table, id) };
+    return {
+      writes: planInsert(now, stored, isOneKey),
+      done: () => noteInsert(table, id, content),
+    };
   };
   const values = Object.values(fields).filter((value) => value !== undefined);
   return { table, id, isNew, keysMin: table.oneKey ? 1 : 1 + values.length, plan };
@@ -73,13 +91,65 @@ export function upsert(table: Table, given: object): Change {
     const defaultKeys = new Set(
       defaults.map((field) => fieldKey(now.key, originalNames(table, field)[0])),
     );
-    const dated = (write: RecordWrite): RecordWrite =>
+    const dateBack = (write: RecordWrite): RecordWrite =>
       defaultKeys.has(write.key) ? { ...write, writtenAtMs: DEFAULT_WRITTEN_AT_MS } : write;
     const { stored, isOneKey } = layoutOf(table, content, passed);
-    const writes = planInsert(now, stored, isOneKey).map((group) => group.map(dated));
-    return { writes, done: () => noteSave(table, id) };
+    const writes = planInsert(now, stored, isOneKey).map((group) => group.map(dateBack));
+    return { writes, done: () => noteInsert(table, id, content) };
   };
   return { table, id, plan };
+}
+
+/**
+ * Inserts what a record of another collection was read from, and not only what the app has got: so
+ * also the fields that the schema strips, and the values in conflict.
+ *
+ * @param given changes of the copy, which work as in `update`
+ */
+export function copy(table: Table, base: EditBase, given: object): Change {
+  const updates = Object.entries(fieldsOf(given))
+    .filter(([field, value]) => base.isChangedBy(field, value))
+    .map(([field, value]) => ({ field, value, base }));
+  const id = (given as { id?: string }).id ?? base.opened.id;
+  const plan = async (now: Stored, tableInTransaction: Table): Promise<Plan> => {
+    checkAbsent(table, now);
+    const { named } = base;
+    const edits =
+      updates.length > 0 ? await editsOfUpdates(tableInTransaction, named, updates, false) : [];
+    const edited = new Map([...named, ...afterEdits(named, edits.flat())]);
+    const versions = new FieldsView(table, id, edited).versions();
+    const content = contentOf(versions);
+    valid(await check(tableInTransaction, content));
+    const rivals = valuesInConflict(table, now.key, versions);
+    const { stored, isOneKey } = layoutOf(table, content, Object.keys(content));
+    const first = planInsert(now, stored, isOneKey && rivals.length === 0).flat();
+    const done = (): void => {
+      noteSave(table, id);
+      warnOfForeignFiles(table, [content, rivals]);
+    };
+    return { writes: planWriteBack(rivals, { first, nowMs: Date.now() }), done };
+  };
+  return { table, id, plan };
+}
+
+function valuesInConflict(table: Table, head: string, versions: VersionsByField): DatedValue[] {
+  return [...versions].flatMap(([field, [shown, ...others]]) => {
+    if (!isField(field) || table.merge.get(field) === "latest") return [];
+    const key = fieldKey(head, originalNames(table, field)[0]);
+    return others
+      .map((each) => dated(key, each))
+      .filter(({ value }) => value !== undefined && !isSameData(value, valueOfVersion(shown)));
+  });
+}
+
+function checkAbsent(table: Table, now: Stored): void {
+  if (exists(table, now))
+    throw new RecordExistsError(`${now.key} exists`, { hint: "Use update or upsert." });
+}
+
+function noteInsert(table: Table, id: string, content: Fields): void {
+  noteSave(table, id);
+  checkMoveAfterInsert(table, id, content);
 }
 
 /**

@@ -3,7 +3,16 @@
  * buttons, and edits through a draft. If Ann types a title and then presses Delete, her own title
  * must not count as an unseen edit that keeps the record.
  */
-import { headKey, type RecordVersion, type VersionsByField } from "@vclock/protocol/internal";
+import {
+  type DatedValue,
+  fieldKey,
+  headKey,
+  isSameData,
+  own,
+  type RecordVersion,
+  valueOfVersion,
+  type VersionsByField,
+} from "@vclock/protocol/internal";
 import { unstored } from "../model/fields.js";
 import { type EditBase, tick } from "../model/edit-base.js";
 import type { Table } from "../model/table.js";
@@ -16,16 +25,30 @@ interface Recent {
   readonly at: number;
   /** The versions that its saves have left; `undefined` if the last change was a delete. */
   readonly saved: VersionsByField | undefined;
+  /** After a delete: what `saved` was. */
+  readonly deleted?: VersionsByField | undefined;
 }
 
 const ofStores = new WeakMap<object, Map<string, Recent>>();
 
 export function noteSave(table: Table, id: string, saved: VersionsByField = new Map()): void {
-  note(table, id, new Map([...(recentOf(table, id)?.saved ?? []), ...saved]));
+  note(table, id, { saved: new Map([...(recentOf(table, id)?.saved ?? []), ...saved]) });
 }
 
 export function noteDelete(table: Table, id: string): void {
-  note(table, id, undefined);
+  note(table, id, { saved: undefined, deleted: recentOf(table, id)?.saved });
+}
+
+/**
+ * Whether a value in the trash has an edit that this program saved before it deleted the record.
+ */
+export function isDeletedSave(table: Table, id: string, { key, value }: DatedValue): boolean {
+  const head = headKey(table.prefix, id);
+  return [...(recentOf(table, id)?.deleted ?? [])].some(([name, [saved]]) => {
+    if (saved === undefined) return false;
+    if (key === head) return isSameData(own(value, name), valueOfVersion(saved));
+    return key === fieldKey(head, name) && isSameData(value, valueOfVersion(saved));
+  });
 }
 
 /** Whether the user has deleted the record since a base was read. */
@@ -52,10 +75,10 @@ function recentOf({ store, prefix }: Table, id: string): Recent | undefined {
   return ofStores.get(store)?.get(headKey(prefix, id));
 }
 
-function note({ store, prefix }: Table, id: string, saved: VersionsByField | undefined): void {
+function note({ store, prefix }: Table, id: string, recent: Omit<Recent, "at">): void {
   const recents = ofStores.get(store) ?? new Map<string, Recent>();
   ofStores.set(store, recents);
   recents.delete(headKey(prefix, id));
-  recents.set(headKey(prefix, id), { at: tick(), saved });
+  recents.set(headKey(prefix, id), { ...recent, at: tick() });
   if (recents.size > RECORDS_MAX) recents.delete(recents.keys().next().value as string);
 }

@@ -5,11 +5,15 @@
  *
  * @see SPEC.md C-2
  */
+import { CatchingUpError, InvalidKeyError } from "@vclock/sdk";
 import { NoRecordError } from "../api.js";
 import { type AnyRecord, decode } from "../model/decode.js";
 import { EditBase, tick } from "../model/edit-base.js";
 import type { Stored } from "../model/stored.js";
 import type { Table } from "../model/table.js";
+
+const OPEN = "Call spaces.open() or local.follow() first.";
+const WAIT = "Try again when its space or prefix is current.";
 
 export interface EditTarget {
   readonly id: string;
@@ -34,6 +38,26 @@ export function targetOfRecord(record: AnyRecord): EditTarget {
   return { id: record.id, record, baseIn: () => Promise.resolve(base) };
 }
 
-export function noRecord({ key }: Pick<Stored, "key">): NoRecordError {
-  return new NoRecordError(`There is no record ${key}`, { hint: "It may have been deleted." });
+export function noRecord({ key, lack }: Pick<Stored, "key" | "lack">): NoRecordError {
+  if (lack === undefined)
+    return new NoRecordError(`There is no record ${key}`, { hint: "It may have been deleted." });
+  const reason = lack === "dropped" ? "does not sync" : "is still downloading";
+  const message = `There is no record ${key} on this device, which ${reason} its collection`;
+  return new NoRecordError(message, { hint: lack === "dropped" ? OPEN : WAIT });
+}
+
+/**
+ * A card can stay on Ann's screen while its space is dropped and downloads again. If it counted as
+ * deleted, her delete would do nothing, and her save would write all its old values back. Waiting
+ * for the download would hold up `close`.
+ *
+ * @throws {CatchingUpError | InvalidKeyError}
+ */
+export function checkNotDropped({ key, lack }: Stored): void {
+  if (lack === "dropped")
+    throw new InvalidKeyError(`${JSON.stringify(key)} is outside the prefixes of this copy`, {
+      hint: OPEN,
+    });
+  if (lack === "reloading")
+    throw new CatchingUpError(`The record ${key} is still downloading`, { hint: WAIT });
 }

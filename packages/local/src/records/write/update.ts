@@ -11,7 +11,8 @@ import {
   valueOfVersion,
 } from "@vclock/protocol/internal";
 import { InvalidOptionError, InvalidValueError } from "@vclock/sdk";
-import type { Change, Plan } from "./apply.js";
+import type { Change } from "./apply.js";
+import type { Plan } from "./store.js";
 import type { AnyRecord } from "../model/decode.js";
 import { editsOfUpdates, type FieldUpdate } from "./edits.js";
 import {
@@ -28,7 +29,7 @@ import { isDeletedSince, noteSave } from "./recent.js";
 import { fieldsOf } from "../model/schema.js";
 import type { Stored } from "../model/stored.js";
 import { type Table, warn } from "../model/table.js";
-import { type EditTarget, noRecord } from "./target.js";
+import { checkNotDropped, type EditTarget, noRecord } from "./target.js";
 
 const OVERFLOW =
   "a field has so many values in conflict that edits replace the oldest. " +
@@ -158,6 +159,8 @@ export async function planUpdates(
   resolves: boolean = false,
 ): Promise<Plan> {
   if (updates.length === 0) return { writes: [] };
+  // A record of which the user has seen only the defaults has nothing to write back.
+  if (!table.defaults.has(now.id) || base.opened.heads.length > 0) checkNotDropped(now);
   const isGone = now.state === "absent" || now.state === "broken";
   const fields = updates.map(({ field }) => field);
   const seen = isGone ? base.whole(fields) : base.named;

@@ -8,7 +8,13 @@
  * @see SPEC.md C-6
  */
 import { dotsEqual } from "@vclock/clock";
-import { authorOfId, planRescue, type RecordWrite } from "@vclock/protocol/internal";
+import {
+  authorOfId,
+  type DatedValue,
+  keptValues,
+  planRescue,
+  type RecordWrite,
+} from "@vclock/protocol/internal";
 import { edit } from "../../device/outbox/edit.js";
 import { endNeedlessRescue } from "./write-back.js";
 import { isOfOwner } from "../../device/owner.js";
@@ -23,6 +29,7 @@ import {
   rowBefore,
   type RowsOfRecords,
 } from "./removed.js";
+import { wasReplaced } from "./replaced.js";
 import { keepSpares } from "./spares.js";
 
 /** @param replaced the rows that the pull has changed, as they were before it */
@@ -145,6 +152,12 @@ function rescue(
     return { key, value: encodeValue(value), atMs: writtenAtMs, context, writeBack: { by } };
   };
   const now = recordNow(delta, record, nowMs);
-  for (const writes of planRescue(now, recordBefore(delta, record), nowMs))
+  const before = recordBefore(delta, record);
+  // If the value that replaced one is gone too, the record needs the old one.
+  const isReplaced = (kept: DatedValue): boolean =>
+    wasReplaced(rowBefore(delta, record, record.head), kept) ||
+    (now.reads.has(kept.key) && wasReplaced(delta.row(kept.key), kept));
+  const replaced = [...before.replaced, ...keptValues(now).filter(isReplaced)];
+  for (const writes of planRescue(now, { ...before, replaced }, nowMs))
     edit(delta, writes.map(toEdit));
 }

@@ -99,6 +99,30 @@ export function planKeep(now: StoredRecord, nowMs: number): Requests {
   return withoutDeletes(now, planWriteBack(back, { nowMs }));
 }
 
+/**
+ * For a call that may mean "undo" or "keep it". If an edit has kept the record, it stays as it is
+ * shown, and gets back only the values that its editor may have missed.
+ *
+ * @param isOwnEdit whether the user has saved a value just before their delete
+ */
+export function planRestore(
+  now: StoredRecord,
+  nowMs: number,
+  isOwnEdit: (kept: DatedValue) => boolean,
+): Requests {
+  // The editor's rescue has not come yet, or may not have seen all deletes.
+  if (now.state !== "live" || now.deletes.length > 1) return planUndo(now, nowMs);
+  const live = liveValues(now);
+  const mayBeMissed = (kept: KeptValue): boolean => {
+    const survivors = live.filter(({ key }) => key === kept.key);
+    if (survivors.some(({ value }) => isSameData(value, kept.value))) return false;
+    // No write is older than what it has replaced.
+    const isLater = survivors.length > 0 && survivors.every(({ atMs }) => atMs < kept.atMs);
+    return isLater || !kept.wasShown || isOwnEdit(kept);
+  };
+  return withoutDeletes(now, planWriteBack(keptValues(now).filter(mayBeMissed), { nowMs }));
+}
+
 /** The deletes go last, because they have the values if a request before that fails. */
 function withoutDeletes(now: StoredRecord, requests: Requests): Requests {
   const context = contextCovering(now, now.key, isDelete(now));

@@ -28,6 +28,8 @@ export interface RecordWrite {
   readonly writtenAtMs?: number | undefined;
   /** Only the head of a deleted record has one. */
   readonly ttlMs?: number | undefined;
+  /** The fields in this key of which only the latest value counts. */
+  readonly latestFields?: readonly string[];
 }
 
 /** Each is one atomic update. They are sent in this order. */
