@@ -37,18 +37,39 @@ export function useDraftForm<T, Input extends FieldValues, Context = unknown, Ou
   const taken = TAKEN.find((name) => (options as UseFormProps)[name]);
   if (taken) throw new InvalidOptionError(`useDraftForm does not take the option ${taken}`);
   const [defaultValues] = useState(() => draft.values as Fields);
-  const form = useForm({ ...options, defaultValues } as UseFormProps);
+  const given = (options as UseFormProps).resolver;
+  const resolver: UseFormProps["resolver"] =
+    given && ((values, ...rest) => given(binding.withoutBlanks(values), ...rest));
+  const form: UseFormReturn = useForm({ ...options, defaultValues, resolver } as UseFormProps);
   if (!("resetDefaultValues" in form))
     throw new InvalidOptionError("useDraftForm needs react-hook-form 7.77 or later");
-  const [binding] = useState(() => new FormBinding(form, defaultValues));
+  const [binding] = useState(() => new FormBinding(form, draft as Draft<Fields>, defaultValues));
+  const [setValues] = useState(() => bindSetValues(form, binding));
   // Before the effects of children, which may set values. The draft is a new object after each
   // change, but `set` changes only with the record.
   // oxlint-disable-next-line typescript/unbound-method -- the methods of a draft are bound
   useLayoutEffect(() => binding.connect(draft as Draft<Fields>), [draft.set]);
+  useLayoutEffect(() => binding.didRender(), [form.formState]);
   // The React Compiler repeats a call only if the function or its object is new.
   const shown = useMemo(
-    () => ({ ...form, watch: form.watch.bind(form), register: form.register.bind(form) }),
+    () => ({
+      ...form,
+      setValues,
+      watch: form.watch.bind(form),
+      register: form.register.bind(form),
+    }),
     [form.formState],
   );
   return shown as unknown as UseFormReturn<Input, Context, Output>;
+}
+
+/** Version 7.77 empties each input that the values lack, which would remove its field. */
+function bindSetValues(form: UseFormReturn, binding: FormBinding): UseFormReturn["setValues"] {
+  return (given, options) => {
+    const completed = (now: FieldValues): FieldValues => ({
+      ...now,
+      ...(typeof given === "function" ? given(now) : given),
+    });
+    binding.batch(() => form.setValues(completed, options));
+  };
 }

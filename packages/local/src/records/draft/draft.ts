@@ -15,7 +15,7 @@ import type { Draft, DraftOptions } from "../api.js";
 import { apply } from "../write/apply.js";
 import type { AnyRecord } from "../model/decode.js";
 import type { FieldUpdate } from "../write/edits.js";
-import { contentOf, FieldsView, isField } from "../model/fields.js";
+import { isField } from "../model/fields.js";
 import { type Attempt, EditBase, tick } from "../model/edit-base.js";
 import { select } from "../query.js";
 import { earlierChanges, fieldsOf } from "../model/schema.js";
@@ -24,7 +24,8 @@ import { type Table, warn } from "../model/table.js";
 import { isDeletedSince } from "../write/recent.js";
 import { noRecord } from "../write/target.js";
 import { checkSameId, save } from "../write/update.js";
-import { isSame, withPropertiesOf } from "../model/values.js";
+import { isSame } from "../model/values.js";
+import { asTyped, findTyped, type Typed } from "./as-typed.js";
 import { Autosave } from "./autosave.js";
 import type { Unsaved } from "./handover.js";
 
@@ -74,7 +75,7 @@ class RecordDraft implements Draft<Fields> {
   readonly #saving = new Map<FieldUpdate, Promise<void>>();
   readonly #saved = new Map<string, FieldUpdate>();
   /** The saved values that the schema has changed. */
-  readonly #typed = new Map<string, { readonly value: unknown; readonly stored: unknown }>();
+  readonly #typed = new Map<string, Typed>();
   /** By field. An error stays while the user types on, until the field is saved or reset. */
   readonly #errors = new Map<string, VclockError>();
   readonly #rejected = new WeakSet<FieldUpdate>();
@@ -92,6 +93,7 @@ class RecordDraft implements Draft<Fields> {
   #shownErrors: Draft<Fields>["errors"] = {};
   #refreshing: Promise<void> = Promise.resolve();
   #unwatch: (() => void) | undefined;
+  #isClosed = false;
 
   constructor(table: Table, record: AnyRecord, autosave: boolean) {
     this.id = record.id;
@@ -146,6 +148,7 @@ class RecordDraft implements Draft<Fields> {
     // An effect that depends on the draft and sets a value would otherwise never end.
     if (changed.length === 0) return;
     this.#autosave?.changed();
+    if (this.#isClosed) this.#autosave?.flush();
     this.#changed();
   };
 
@@ -168,6 +171,8 @@ class RecordDraft implements Draft<Fields> {
   };
 
   readonly close = (): void => {
+    this.#isClosed = true;
+    this.#autosave?.flush();
     this.#unwatch?.();
     this.#unwatch = undefined;
   };
@@ -207,13 +212,13 @@ class RecordDraft implements Draft<Fields> {
     return this.#asTyped(field, own(this.#base.opened.shown, field));
   }
 
-  /** A stored value is shown as it was typed, or a schema that trims would eat each space. */
   #asTyped(field: string, stored: unknown): unknown {
     const typed = this.#typed.get(field);
-    return typed !== undefined && isSame(typed.stored, stored) ? typed.value : stored;
+    return typed === undefined ? stored : asTyped(stored, typed);
   }
 
   #follow(): void {
+    this.#isClosed = false;
     const { foundation, prefix } = this.#table;
     if (foundation === undefined || this.#unwatch !== undefined) return;
     this.#unwatch = foundation.watch(headKey(prefix, this.id), () => void this.#refresh());
@@ -230,8 +235,9 @@ class RecordDraft implements Draft<Fields> {
     const current = (edits: readonly FieldUpdate[]): FieldUpdate[] =>
       edits.filter((edit) => this.#edits.get(edit.field) === edit);
     return new Autosave(this.#table, {
-      save: () => this.#saveAll(this.#autosaved),
-      edits: () => Promise.allSettled(this.#saving.values()).then(() => this.#autosaved),
+      edits: () => this.#autosaved,
+      save: (edits) => this.#saveAll(edits),
+      settled: () => Promise.allSettled(this.#saving.values()),
       store: (edits) => this.#save(current(edits)),
       report: (errors) => {
         for (const [field, error] of errors) this.#errors.set(field, error);
@@ -284,30 +290,25 @@ class RecordDraft implements Draft<Fields> {
       await apply([save(this.#table, edits, this.#base, started)]);
       // Until then, `values` would go back to the record before the save.
       await this.#refresh();
-      for (const edit of isRejected || this.#isOutdated ? [] : edits) this.#didSave(edit);
+      const typed = await Promise.all(
+        edits.map((edit) => findTyped(this.#table, this.#base, edit)),
+      );
+      if (!isRejected && !this.#isOutdated)
+        for (const [at, edit] of edits.entries()) this.#didSave(edit, typed[at]);
     } finally {
       for (const edit of edits) this.#saving.delete(edit);
     }
     this.#changed();
   }
 
-  #didSave(edit: FieldUpdate): void {
-    const { field, value } = edit;
-    const stored = own(this.#base.opened.shown, field);
-    if (this.#edits.get(field) === edit) this.#edits.delete(field);
+  #didSave(edit: FieldUpdate, typed: Typed | undefined): void {
+    const { field } = edit;
     this.#errors.delete(field);
-    const typed = withPropertiesOf(stored, value);
-    // If the field has Bob's value by now, or has merged with it, it must be shown as it is.
-    const isStoredAsTyped =
-      (typeof value === "string" || typeof value === "object") && isSame(typed, this.#raw(field));
-    if (isStoredAsTyped && !isSame(typed, stored)) this.#typed.set(field, { value: typed, stored });
-    else this.#typed.delete(field);
-  }
-
-  /** The stored value before the schema. */
-  #raw(field: string): unknown {
-    const view = new FieldsView(this.#table, this.id, this.#base.opened.named);
-    return own(contentOf(view.versions()), field);
+    // With an asynchronous schema, a later save may have ended first.
+    if (!this.#edits.has(field)) return;
+    if (this.#edits.get(field) === edit) this.#edits.delete(field);
+    if (typed === undefined) this.#typed.delete(field);
+    else this.#typed.set(field, typed);
   }
 
   /** The user gets rejected values back, unless they have changed these fields again. */
@@ -343,6 +344,7 @@ class RecordDraft implements Draft<Fields> {
     this.#values = undefined;
     for (const field of this.#errors.keys())
       if (!this.#edits.has(field)) this.#errors.delete(field);
+    this.#autosave?.stopGuardingIfDone();
     this.#shownErrors = Object.fromEntries(this.#errors);
     for (const listener of Array.from(this.#listeners)) listener();
   }

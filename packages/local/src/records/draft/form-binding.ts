@@ -4,43 +4,61 @@
  * Not every change of the form's values is an edit. An input that mounts gives its absent field a
  * blank value, and one that loses the focus copies its text: if Bob has chosen a status that Ann's
  * `<select>` lacks, tabbing past it would erase his choice. So only reported changes count.
+ *
+ * Nor is every report an edit: the library also reports a whole row after a change of one input,
+ * and version 7.77 reports each array that mounts. So an object or array counts only if the library
+ * has replaced it, and then only where it differs from the replaced one.
  */
-import { copyOf, type Fields, isPlainObject, own } from "@vclock/protocol/internal";
+import { copyOf, type Fields, own } from "@vclock/protocol/internal";
 import type { Draft } from "../api.js";
 import { isSame } from "../model/values.js";
-import { keepFocus } from "./keep-focus.js";
-
-/** The part of react-hook-form that this uses. A name is a path, such as `rows.0.text`. */
-export interface LibraryForm {
-  getValues(): Fields;
-  setValue(name: string, value: unknown): void;
-  resetDefaultValues(values: Fields): void;
-  subscribe(options: {
-    formState: { values: true } | { isDirty: true };
-    callback: (event: { readonly name?: string | undefined }) => void;
-  }): () => void;
-}
-
-/** The library would read a key with one of these as a path. */
-const SEPARATOR = /[.[\]'"|]/;
+import { type FormEvent, FormInputs, type LibraryForm } from "./form-inputs.js";
+import {
+  applyChange,
+  childOf,
+  isContainer,
+  isSameOrBlank,
+  isUnparsed,
+  namesIn,
+  type Path,
+  valueAt,
+  withoutUnparsed,
+  withValueAt,
+} from "./form-values.js";
+import { hideDefaults, restoreDefaults } from "./row-defaults.js";
 
 export class FormBinding {
   readonly #form: LibraryForm;
+  readonly #inputs: FormInputs;
+  #draft: Draft<Fields>;
   /** The values of each side, when they were last compared. */
   #ofDraft: Fields;
   #ofForm: Fields = {};
+  /** By field and by name: the form's own objects and arrays, which it changes in place. */
+  readonly #containers = new Map<string, Map<string, unknown>>();
   /** The record as it was last stored and valid. */
   #stored: Fields;
   /** The form is dirty where it differs from these, and its `reset` returns to them. */
   #defaults: Fields = {};
   /** The value of each field before the user began to edit it. */
   readonly #unedited = new Map<string, unknown>();
+  /** The rows that the user has added, until the next render. */
+  readonly #newRows = new Set<unknown>();
+  /** The values that a `reset` has dropped, until the next render. */
+  #cancelled: Fields | undefined;
   /** Set while this class changes one side, which reports those changes too. */
   #isWriting = false;
-  #stopValues: (() => void) | undefined;
+  #watching: { unsubscribe(): void } | undefined;
+  /**
+   * Version 7.77 repeats its last report, with the same object of values, when its state changes.
+   */
+  readonly #reported = new WeakSet<object>();
 
-  constructor(form: LibraryForm, values: Fields) {
+  /** @param values of the draft, with which the form has started */
+  constructor(form: LibraryForm, draft: Draft<Fields>, values: Fields) {
     this.#form = form;
+    this.#inputs = new FormInputs(form);
+    this.#draft = draft;
     this.#ofDraft = values;
     this.#stored = values;
   }
@@ -50,143 +68,169 @@ export class FormBinding {
    *   set a value while the form is hidden
    */
   connect(draft: Draft<Fields>): () => void {
-    this.#stopValues?.();
-    this.#stopValues = this.#form.subscribe({
-      formState: { values: true },
-      callback: ({ name }) => this.#update(draft, () => this.#toDraft(draft, name)),
+    this.#draft = draft;
+    this.#watching?.unsubscribe();
+    // Unlike `subscribe`, this does not report an input that has only lost the focus.
+    this.#watching = this.#form.watch((values, event) => {
+      if (this.#reported.has(values)) return;
+      this.#reported.add(values);
+      this.#update(() => this.#toDraft(event));
     });
-    const follow = (): void => this.#update(draft, () => this.#toForm(draft));
+    // An action such as `swap` reports its values only after the render, but its state at once.
+    const stateChanged = ({ name }: FormEvent): void => {
+      const isRows = name !== undefined && this.#inputs.kindOf(name.split(".")) === "rows";
+      this.#update(isRows ? () => this.#toDraft({ name }) : undefined);
+    };
+    const follow = (): void => this.#update(() => this.#toForm());
     const stops = [
       draft.subscribe(follow),
-      // The blank value of an input that mounts must not make the form dirty.
-      this.#form.subscribe({ formState: { isDirty: true }, callback: () => this.#update(draft) }),
+      this.#form.subscribe({ formState: { isDirty: true }, callback: stateChanged }),
     ];
+    for (const field of namesIn(this.#form.getValues())) this.#noteContainers(field);
     follow();
     return () => stops.forEach((stop) => stop());
   }
 
+  /** Does what has to wait until new inputs have mounted. */
+  didRender(): void {
+    if (this.#newRows.size === 0 && this.#cancelled === undefined) return;
+    this.#update(() => {
+      if (this.#cancelled) this.#inputs.emptyAfterReset(this.#cancelled, this.#ofDraft);
+      this.#cancelled = undefined;
+      // A row from `append({})` gets the values of its empty inputs, which the schema may require.
+      const all = [...this.#containers.values()].flatMap((each) => Array.from(each));
+      const added = all.filter(([, row]) => this.#newRows.has(row));
+      this.#newRows.clear();
+      for (const [name, row] of added) this.#edit(name.split("."), withoutUnparsed(row));
+    });
+  }
+
+  /** Takes all that a call changes in the form as one change. */
+  batch(call: () => void): void {
+    if (this.#isWriting) return call();
+    this.#update(() => {
+      call();
+      this.#allToDraft();
+    });
+  }
+
+  withoutBlanks(values: Fields): Fields {
+    return this.#inputs.withoutBlanks(values, this.#ofDraft);
+  }
+
   /** Runs a change of one side, and then tells the form which of its values are saved. */
-  #update(draft: Draft<Fields>, change?: () => void): void {
+  #update(change?: () => void): void {
     if (this.#isWriting) return;
     this.#isWriting = true;
     try {
       change?.();
       const now = copyOf(this.#form.getValues());
       if (change) this.#ofForm = now;
-      const { values, record, isDirty } = draft;
-      this.#stored = record ?? this.#stored;
-      const saved = (isDirty ? namesIn(now) : [])
-        .filter((field) => !isSame(own(values, field), own(this.#stored, field)))
-        .map((field) => [field, own(this.#stored, field)]);
-      this.#defaults = { ...now, ...(Object.fromEntries(saved) as Fields) };
+      this.#defaults = this.#savedValues(now);
       this.#form.resetDefaultValues(this.#defaults);
     } finally {
       this.#isWriting = false;
     }
   }
 
-  /** @param name of the input that has changed; `undefined` after a `reset`, among others */
-  #toDraft(draft: Draft<Fields>, name: string | undefined): void {
+  /** A saved field keeps the form's value, or a blank input would make the form dirty. */
+  #savedValues(now: Fields): Fields {
+    const { values, record, isDirty } = this.#draft;
+    this.#stored = record ?? this.#stored;
+    const saved = (isDirty ? namesIn(this.#form.getValues()) : [])
+      .filter((field) => !isSame(own(values, field), own(this.#stored, field)))
+      .map((field) => [field, hideDefaults(own(this.#stored, field), own(now, field))]);
+    return this.#inputs.withBlanks(now, { ...now, ...(Object.fromEntries(saved) as Fields) });
+  }
+
+  #toDraft({ name, type }: FormEvent): void {
+    if (name === undefined) return this.#allToDraft();
+    const path = name.split(".");
+    const now = this.#form.getValues();
+    if (type !== undefined) return this.#edit(path, valueAt(now, path));
+    // Setting an object may first report a `Controller` inside it.
+    const replaced = path
+      .map((_, at) => path.slice(0, at + 1))
+      .find((each) => ![undefined, valueAt(now, each)].includes(this.#containerAt(each)));
+    if (replaced !== undefined) return this.#replace(replaced, this.#containerAt(replaced));
+    if (this.#containerAt(path) !== undefined) return;
+    if (this.#inputs.kindOf(path) !== "rows") this.#edit(path, valueAt(now, path));
+    // `useFieldArray` gives an absent field an empty array.
+    else if (namesIn(valueAt(now, path)).length > 0) this.#replace(path, []);
+  }
+
+  #replace(path: Path, before: unknown): void {
+    const now = valueAt(this.#form.getValues(), path);
+    const onNewRow = (row: unknown): void => void this.#newRows.add(row);
+    this.#edit(path, applyChange(valueAt(this.#ofDraft, path), before, now, { onNewRow }));
+  }
+
+  #edit(path: Path, input: unknown): void {
+    const [field = ""] = path;
+    const before = own(this.#ofDraft, field);
+    if (isSame(before, own(this.#stored, field))) this.#unedited.set(field, before);
+    const unedited = this.#unedited.get(field);
+    const now = this.withoutBlanks(this.#form.getValues());
+    const typed = copyOf(own(withValueAt(this.#ofDraft, path, input, now), field));
+    // If Ann types into the input of an absent note and erases that, the form has "" for it.
+    const isEmpty = input === "" || isUnparsed(input);
+    const isErased = isEmpty && !isSame(before, unedited) && isSameOrBlank(unedited, typed);
+    const value = isErased ? unedited : typed;
+    this.#draft.set({ [field]: restoreDefaults(value) });
+    this.#ofDraft = { ...this.#ofDraft, [field]: value };
+    this.#noteContainers(field);
+    // Once her edit is gone, the draft may show a value of Bob's. She must see it before she types.
+    this.#toForm();
+  }
+
+  #allToDraft(): void {
     const now = copyOf(this.#form.getValues());
-    if (name !== undefined) return this.#inputToDraft(draft, name.split("."), now);
     const changed = namesIn(this.#ofForm, now).filter(
       (field) => !isSameOrBlank(own(this.#ofForm, field), own(now, field)),
     );
-    if (changed.length === 0) return;
-    if (isSameOrBlank(this.#defaults, now)) draft.reset();
-    else
-      for (const field of changed)
-        draft.set({ [field]: completed(own(now, field), own(draft.values, field)) });
-    for (const field of changed) this.#write(field, own(now, field), own(draft.values, field));
-    this.#toForm(draft);
+    // If Bob has made the same edit as Ann, her `reset` changes no value, but must drop her edit.
+    const isReset =
+      changed.length > 0
+        ? isSameOrBlank(this.#defaults, now)
+        : this.#draft.isDirty && isSame(this.#defaults, now);
+    if (isReset) {
+      this.#cancelled = this.#ofDraft;
+      this.#draft.reset();
+    } else
+      for (const field of changed) {
+        const before = this.#containerAt([field]) ?? own(this.#ofForm, field);
+        const how = { keepsMissing: true };
+        const value = applyChange(own(this.#ofDraft, field), before, own(now, field), how);
+        this.#draft.set({ [field]: restoreDefaults(value) });
+      }
+    const shown = this.#inputs.withoutBlanks(now, this.#draft.values);
+    for (const field of changed) this.#ofDraft = { ...this.#ofDraft, [field]: own(shown, field) };
+    for (const field of namesIn(this.#ofForm, now)) this.#noteContainers(field);
+    this.#toForm();
   }
 
-  #inputToDraft(draft: Draft<Fields>, path: readonly string[], now: Fields): void {
-    const [field = ""] = path;
-    const before = own(draft.values, field);
-    if (isSame(before, own(this.#stored, field))) this.#unedited.set(field, before);
-    const unedited = this.#unedited.get(field);
-    const typed = own(withPath(draft.values, now, path), field);
-    // If Ann types into the input of an absent note and erases that, the form has "" for it.
-    const isErased =
-      isEmptyInput(now, path) && !isSame(before, unedited) && isSameOrBlank(unedited, typed);
-    const value = isErased ? unedited : typed;
-    draft.set({ [field]: value });
-    this.#ofDraft = { ...this.#ofDraft, [field]: value };
-    // Once her edit is gone, the draft may show a value of Bob's. She must see it before she types.
-    this.#toForm(draft);
-  }
-
-  #toForm({ values }: Draft<Fields>): void {
-    for (const field of namesIn(this.#ofDraft, values)) {
-      const value = own(values, field);
-      if (!isSame(value, own(this.#ofDraft, field)) && !SEPARATOR.test(field))
-        this.#write(field, own(this.#form.getValues(), field), value);
-    }
+  #toForm(): void {
+    const { values } = this.#draft;
+    const shown = this.#ofDraft;
     this.#ofDraft = values;
+    for (const field of namesIn(shown, values)) {
+      if (isSame(own(values, field), own(shown, field))) continue;
+      this.#inputs.write([field], own(shown, field), own(values, field));
+      this.#noteContainers(field);
+    }
   }
 
-  /** Sets the innermost values that differ. Setting a whole array would mount its rows again. */
-  #write(name: string, shown: unknown, value: unknown): void {
-    if (isSame(shown, value)) return;
-    const children = childrenOf(shown, value);
-    if (!children && Array.isArray(shown) && Array.isArray(value)) keepFocus(name, shown, value);
-    // A group of checkboxes is one input for a whole array.
-    const isOneInput = Array.isArray(value) && !value.some(isPlainObject);
-    if (children === undefined || isOneInput || children.some(([step]) => SEPARATOR.test(step)))
-      return this.#form.setValue(name, value);
-    for (const [step, a, b] of children) this.#write(`${name}.${step}`, a, b);
+  #containerAt(path: Path): unknown {
+    return this.#containers.get(path[0] as string)?.get(path.join("."));
   }
-}
 
-function namesIn(...objects: readonly Fields[]): string[] {
-  return [...new Set(objects.flatMap((each) => Object.keys(each)))];
-}
-
-/** Pairs the items of two objects, or of two arrays of one length. */
-function childrenOf(a: unknown, b: unknown): [string, unknown, unknown][] | undefined {
-  if (isPlainObject(a) && isPlainObject(b))
-    return namesIn(a, b).map((name) => [name, own(a, name), own(b, name)]);
-  if (!Array.isArray(a) || !Array.isArray(b) || a.length !== b.length) return undefined;
-  return a.map((item: unknown, at) => [`${at}`, item, b[at]]);
-}
-
-/** Combines each pair of children. If the two have different shapes, the result is `ofForm`. */
-function combine(
-  ofForm: unknown,
-  ofDraft: unknown,
-  child: (step: string, ofForm: unknown, ofDraft: unknown) => unknown,
-): unknown {
-  const entries = childrenOf(ofForm, ofDraft)?.map((each) => [each[0], child(...each)] as const);
-  if (entries === undefined) return ofForm;
-  return Array.isArray(ofForm) ? entries.map(([, item]) => item) : Object.fromEntries(entries);
-}
-
-/** The draft's value, with what the form has at one path. */
-function withPath(ofDraft: unknown, ofForm: unknown, [first, ...rest]: readonly string[]): unknown {
-  if (first === undefined) return ofForm;
-  return combine(ofForm, ofDraft, (step, a, b) => (step === first ? withPath(b, a, rest) : b));
-}
-
-/** A submit leaves out disabled inputs, so `reset(data)` must not remove what its data lacks. */
-function completed(ofForm: unknown, ofDraft: unknown): unknown {
-  return ofForm === undefined ? ofDraft : combine(ofForm, ofDraft, (_, a, b) => completed(a, b));
-}
-
-function isSameOrBlank(before: unknown, now: unknown): boolean {
-  if (before === undefined) return isBlank(now);
-  const children = childrenOf(before, now);
-  return children ? children.every(([, a, b]) => isSameOrBlank(a, b)) : isSame(before, now);
-}
-
-/** An empty number input has `NaN`. */
-function isEmptyInput(values: Fields, path: readonly string[]): boolean {
-  const value = path.reduce<unknown>((parent, step) => Reflect.get(Object(parent), step), values);
-  return value === "" || Number.isNaN(value);
-}
-
-function isBlank(value: unknown): boolean {
-  if (Array.isArray(value) || isPlainObject(value)) return Object.values(value).every(isBlank);
-  // An empty input with `valueAsDate` has an invalid date.
-  return value instanceof Date ? Number.isNaN(value.getTime()) : value !== 0 && !value;
+  #noteContainers(field: string): void {
+    const found = new Map<string, unknown>();
+    const visit = (name: string, value: unknown): void => {
+      if (isContainer(value)) found.set(name, value);
+      for (const step of namesIn(value)) visit(`${name}.${step}`, childOf(value, step));
+    };
+    visit(field, own(this.#form.getValues(), field));
+    this.#containers.set(field, found);
+  }
 }

@@ -1,18 +1,21 @@
 /**
  * Carries the last keystrokes of an autosave over a reload. Storing an edit takes some
  * milliseconds. A page that unloads meanwhile leaves a note, and the next page that opens the
- * collection stores the note's edits.
+ * collection stores the note's edits. Those that it cannot store stay in the note, because
+ * another version of the app may be able to.
  *
  * @see SPEC.md C-9
  */
 import { packValue, unpackValue } from "@vclock/protocol";
-import { copyOf, type Fields, headKey, isFields, own } from "@vclock/protocol/internal";
+import { copyOf, type Fields, headKey, isFields, own, patched } from "@vclock/protocol/internal";
 import { ClosedError, StoreFailedError, StoreFullError } from "@vclock/sdk";
 import { randomId, type UnloadNote } from "../../foundation/index.js";
+import { NoRecordError } from "../api.js";
 import { decode } from "../model/decode.js";
-import { originalNames, contentOf, FieldsView, unstored } from "../model/fields.js";
+import { originalNames, contentOf, fieldOfName, FieldsView, unstored } from "../model/fields.js";
 import { EditBase, tick } from "../model/edit-base.js";
-import { type Table, warn } from "../model/table.js";
+import { check } from "../model/schema.js";
+import { declaredFields, type Table, warn } from "../model/table.js";
 import { isSame } from "../model/values.js";
 import { apply, type Change } from "../write/apply.js";
 import { save } from "../write/update.js";
@@ -23,6 +26,7 @@ export interface Unsaved {
   readonly id: string;
   /** The record as the user saw it before these edits. */
   readonly seen: Fields;
+  /** Empty if the page could not leave its edits. */
   readonly edits: readonly UnsavedEdit[];
 }
 
@@ -34,6 +38,11 @@ interface UnsavedEdit {
   readonly inFlight: readonly { readonly value?: unknown }[];
 }
 
+/** How many notes of a collection may wait for another version of the app. */
+const KEPT_NOTES_MAX = 20;
+const NOT_LEFT =
+  "an edit just before a reload may be lost, because localStorage could not take it.";
+
 /** For each copy, the collections that it has opened, by prefix. */
 const opened = new WeakMap<object, Map<string, Table>>();
 
@@ -43,20 +52,48 @@ const opened = new WeakMap<object, Map<string, Table>>();
 export function leaveOnUnload(table: Table, unsaved: () => Unsaved | undefined): () => void {
   const notes = table.foundation?.unloadNotes;
   if (notes === undefined) return () => {};
-  const id = randomId();
-  let isLeft = false;
+  const ids: string[] = [];
+  const put = (note: Unsaved): boolean => {
+    const id = randomId();
+    const isLeft = notes.put(table.prefix, { id, bytes: packValue(copyOf(note)) });
+    if (isLeft) ids.push(id);
+    return isLeft;
+  };
+  const remove = (): void => ids.splice(0).forEach((id) => notes.remove(table.prefix, id));
   const leave = (): void => {
+    remove();
     const note = unsaved();
-    if (note === undefined) return;
+    // After a sign-out, nothing of the user's may stay.
+    if (note === undefined || table.foundation?.closed.aborted) return;
     const seen = Object.fromEntries(Object.entries(note.seen).filter(isStorable));
-    const bytes = packValue(copyOf({ ...note, seen, edits: note.edits.filter(isStorable) }));
-    isLeft = notes.put(table.prefix, { id, bytes });
+    if (putWhatFits({ ...note, seen, edits: note.edits.filter(isStorable) }, put)) return;
+    warn(table, NOT_LEFT);
+    // A reload clears the console, so the next page warns too.
+    put({ id: note.id, seen: {}, edits: [] });
   };
   addEventListener("pagehide", leave);
   return () => {
     removeEventListener("pagehide", leave);
-    if (isLeft) notes.remove(table.prefix, id);
+    remove();
   };
+}
+
+/**
+ * Tries ever smaller notes: without the unedited fields, one for each edit, and only the new value.
+ * The last cannot say what it replaces, so the earlier value stays as a conflict.
+ *
+ * @returns whether all edits are left
+ */
+function putWhatFits(note: Unsaved, put: (note: Unsaved) => boolean): boolean {
+  const only = (edits: readonly UnsavedEdit[]): Unsaved => {
+    const seen = Object.fromEntries(edits.map(({ field }) => [field, own(note.seen, field)]));
+    return { id: note.id, seen, edits };
+  };
+  if (put(note) || put(only(note.edits))) return true;
+  const putValue = (edit: UnsavedEdit): boolean =>
+    edit.value !== undefined && put({ id: note.id, seen: {}, edits: [{ ...edit, inFlight: [] }] });
+  const tooLarge = note.edits.filter((edit) => !put(only([edit])));
+  return tooLarge.map(putValue).every(Boolean);
 }
 
 /**
@@ -76,17 +113,62 @@ export function takeOverNotes(table: Table): void {
   for (const note of foundation.unloadNotes.list(prefix)) void takeOver(table, note);
 }
 
-async function takeOver(table: Table, note: UnloadNote): Promise<void> {
-  const unsaved = parse(note.bytes);
-  if (unsaved === undefined) warn(table, "the last edits before a reload were damaged.");
-  else {
-    const errors = await storeValid(unsaved.edits, (edits) => apply([redo(table, unsaved, edits)]));
-    if ([...errors.values()].some(mayPass)) return;
-    const key = headKey(table.prefix, unsaved.id);
-    for (const [field, { message }] of errors)
-      warn(table, `the last edit of ${field} in ${key} before a reload is not stored. ${message}`);
+async function takeOver(table: Table, { id, bytes }: UnloadNote): Promise<void> {
+  const notes = table.foundation?.unloadNotes;
+  const left = parse(bytes);
+  if (left === undefined || left.edits.length === 0) {
+    warn(table, left ? NOT_LEFT : "the last edits before a reload were damaged.");
+    return notes?.remove(table.prefix, id);
   }
-  table.foundation?.unloadNotes?.remove(table.prefix, note.id);
+  const unsaved = withPresentNames(table, left);
+  const errors = await storeValid(unsaved.edits, (edits) => apply([redo(table, unsaved, edits)]));
+  if ([...errors.values()].some(mayPass)) return;
+
+  const hopeless = new Set<string>();
+  for (const edit of unsaved.edits.filter(({ field }) => errors.has(field))) {
+    const isDeleted = errors.get(edit.field) instanceof NoRecordError;
+    if (isDeleted || (await wasInvalid(table, unsaved.seen, edit))) hopeless.add(edit.field);
+  }
+  const all = errors.size > 0 ? (notes?.list(table.prefix) ?? []) : [];
+  // Another tab may have stored the note meanwhile, or a sign-out may have removed it.
+  const mayStay = all.length <= KEPT_NOTES_MAX && all.some((each) => each.id === id);
+  const stays = (field: string): boolean => mayStay && errors.has(field) && !hopeless.has(field);
+  for (const [field, { message }] of errors) {
+    const edit = `the last edit of ${field} in ${headKey(table.prefix, left.id)} before a reload`;
+    const fate = stays(field) ? "is not stored, and stays in localStorage" : "is not stored";
+    warn(table, `${edit} ${fate}. ${message}`);
+  }
+  const edits = left.edits.filter(({ field }) => stays(presentName(table, field)));
+  if (edits.length === 0) notes?.remove(table.prefix, id);
+  else if (edits.length < left.edits.length)
+    notes?.put(table.prefix, { id, bytes: packValue({ ...left, edits }) });
+}
+
+/** The page that has left a note may have run a version from before a field was renamed. */
+function withPresentNames(table: Table, { id, seen, edits }: Unsaved): Unsaved {
+  const entries = Object.entries(seen).map(([field, value]) => [presentName(table, field), value]);
+  return {
+    id,
+    seen: Object.fromEntries(entries) as Fields,
+    edits: edits.map((edit) => ({ ...edit, field: presentName(table, edit.field) })),
+  };
+}
+
+function presentName(table: Table, field: string): string {
+  return table.storedAs.has(field) ? field : fieldOfName(table, field);
+}
+
+/**
+ * Whether the schema reads the field as the user saw it, and refuses only the new value, such as an
+ * emptied title. That would have ended with the form even without a reload.
+ */
+async function wasInvalid(table: Table, seen: Fields, edit: UnsavedEdit): Promise<boolean> {
+  const { field, value } = edit;
+  const before = await check(table, seen);
+  if (before.type === "invalid" || !isSame(own(before.fields, field), own(seen, field)))
+    return false;
+  const isKnown = before.names.includes(field) || Object.hasOwn(declaredFields(table), field);
+  return isKnown && (await check(table, patched(seen, { [field]: value }))).type === "invalid";
 }
 
 /** Replaces what the user has seen or typed. Any other value stays, as a conflict. */

@@ -1,9 +1,11 @@
 /** The React hook for a draft. */
 import { ClosedError } from "@vclock/sdk";
-import { useMemo, useSyncExternalStore } from "react";
+import { useEffect, useInsertionEffect, useMemo, useSyncExternalStore } from "react";
 import { type Draft, type DraftOptions, type LocalCollection, NoRecordError } from "../api.js";
 import type { Records } from "../collection.js";
+import type { Table } from "../model/table.js";
 import { checkDraftOptions } from "./draft.js";
+import { EffectGuard } from "./effect-guard.js";
 
 /**
  * A draft of a record, for a form. `undefined` until the first read, and `null` while there is no
@@ -39,13 +41,22 @@ export function useDraft<T, Input>(
   );
   // React renders the changes of such a store at once, so a controlled input keeps its caret.
   const { draft, error } = useSyncExternalStore(source.subscribe, source.read, source.read);
+  const { guard } = source;
+  useInsertionEffect(() => guard.startEffects(draft ?? undefined), [guard, draft]);
+  // React runs all cleanups of a render before its first effect, and this one before the app's.
+  useEffect(() => {
+    guard.endEffects();
+    return () => guard.startOwnCleanups();
+  }, [guard, draft]);
   if (error !== undefined) throw error;
   return draft;
 }
 
 /** Keeps a draft open while React subscribes to it. */
 class DraftSource<T, Input> {
+  readonly guard = new EffectGuard();
   #draft: Draft<T, Input> | undefined;
+  #methods: GuardedMethods | undefined;
   /** A new object after each change. */
   #state: { readonly draft?: Draft<T, Input> | null; readonly error?: Error } = {};
 
@@ -62,13 +73,16 @@ class DraftSource<T, Input> {
     if (collection === undefined || id === undefined) return () => {};
     const show = (draft: Draft<T, Input>): void => {
       this.#draft = draft;
-      this.#state = { draft: viewOf(draft) };
+      this.#methods ??= guardMethods(draft, this.guard, (collection as unknown as Records).table);
+      this.#state = { draft: viewOf(draft, this.#methods) };
       render();
     };
     const follow = (draft: Draft<T, Input>): (() => void) => {
       const stop = draft.subscribe(() => show(draft));
       show(draft);
       return () => {
+        // The form closes or is hidden, so the cleanups that follow are meant.
+        this.guard.endEffects();
         stop();
         draft.close();
       };
@@ -96,14 +110,31 @@ class DraftSource<T, Input> {
   };
 }
 
+type GuardedMethods = Pick<Draft<unknown>, "save" | "reset" | "close">;
+
+function guardMethods(draft: GuardedMethods, guard: EffectGuard, table: Table): GuardedMethods {
+  return {
+    save() {
+      return guard.allows(table, this, "save") ? draft.save() : Promise.resolve();
+    },
+    reset() {
+      if (guard.allows(table, this, "reset")) draft.reset();
+    },
+    close() {
+      if (guard.allows(table, this, "close")) draft.close();
+    },
+  };
+}
+
 /**
  * A new object for the same draft. The React Compiler and `memo` notice a change only by that. It
  * reads through, so a handler from an earlier render has the current values.
  */
-function viewOf<T, Input>(draft: Draft<T, Input>): Draft<T, Input> {
+function viewOf<T, Input>(draft: Draft<T, Input>, methods: GuardedMethods): Draft<T, Input> {
   // The draft's own properties are its id and its bound methods.
   return Object.freeze({
     ...draft,
+    ...methods,
     get values() {
       return draft.values;
     },
