@@ -228,7 +228,7 @@ export interface Collection<T, Input = T> {
   /**
    * Checks all records, and then stores them. Unlike a transaction, other users can see some
    * before the rest. Offline, it takes only as many as can wait for the servers.
-   * @throws {InvalidValueError | RecordExistsError | StoreFullError}
+   * @throws {InvalidValueError | RecordExistsError | StoreFullError | PartlyStoredError}
    */
   insertMany(
     records: Iterable<Input & { readonly id?: string | undefined }>,
@@ -344,4 +344,20 @@ export class NoRecordError extends VclockError {
 /** `insert` found a record with this id. */
 export class RecordExistsError extends VclockError {
   readonly code = "VC_RECORD_EXISTS";
+}
+
+/** An `insertMany` that exceeds the room for pending changes has failed after its first part. */
+export class PartlyStoredError extends VclockError {
+  readonly code = "VC_PARTLY_STORED";
+  /** So many of the first records are stored, and will sync. The others are not. */
+  readonly stored: number;
+
+  constructor(
+    message: string,
+    stored: number,
+    details: { readonly hint?: string; readonly cause?: unknown } = {},
+  ) {
+    super(message, { ...details, applied: "unknown" });
+    this.stored = stored;
+  }
 }

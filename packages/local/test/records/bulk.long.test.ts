@@ -108,9 +108,8 @@ describe("online, an insertMany that exceeds the outbox", { timeout: 240_000 }, 
     const { notes } = notesOf(local);
     const failure = notes.insertMany(rows).catch((error) => error);
     await eventually(() => expect(local.status.pending).toBeGreaterThan(0)).then(goOffline);
-    expect(await failure).toMatchObject({ ...FULL, applied: "unknown" });
     const { length } = await all(notes.list());
-    expect((await failure).message).toContain(`first ${length} of 21000`);
+    expect(await failure).toMatchObject({ code: "VC_PARTLY_STORED", stored: length });
   });
 });
 

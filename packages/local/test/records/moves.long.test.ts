@@ -85,3 +85,13 @@ test("a new record warns of a file that only another space can read", async () =
   await items.insert({ photos: [photoIn("old")] });
   expect(warned).toEqual([expect.stringContaining("file of another space")]);
 });
+
+test("insertCopy keeps a shown value that the servers have rejected since", async () => {
+  const eve = await (await startBoard()).device("eve");
+  await eve.sync().then(eve.goOffline);
+  await eve.cards.update("1", { assignee: "eve" });
+  const card = await eve.card();
+  await eve.sync().then(eve.goOffline);
+  await insertCopy(eve.cards, card, { id: "2" });
+  expect(await eve.cards.get("2")).toEqual({ ...card, id: "2" });
+});

@@ -61,6 +61,16 @@ describe.each(LAYOUTS)("restore, after an edit has survived the delete, with %o"
   });
 });
 
+test("restore with an id is an undo if another device has inserted the same id", async () => {
+  const { ann, bob, sync } = await startBoard();
+  await bob.goOffline();
+  await ann.cards.insert({ id: "2", title: "milk", assignee: "ann" }).then(ann.sync);
+  await ann.cards.delete("2").then(ann.sync);
+  await bob.cards.upsert({ id: "2", title: "milk" }).then(sync);
+  await ann.cards.restore("2");
+  expect(await ann.cards.get("2")).toEqual({ id: "2", title: "milk", assignee: "ann", labels: [] });
+});
+
 describe("a delete that arrives after the edit has synced", () => {
   test.each([1, 30])(
     "brings back nothing that %i saves replaced before a reload",

@@ -62,8 +62,7 @@ export async function decode(
   const reason = "reason" in checked ? checked.reason : undefined;
   const shown = onlyFields(output);
 
-  const chosen =
-    stored.heads.length > 1 ? await withoutDefaults(table, stored, versions) : versions;
+  const chosen = await withoutDefaults(table, stored.heads, versions);
   const conflicts = await conflictsOf(table, chosen, shown, reason === undefined);
   if (deletes.length > 0 && state !== "deleted")
     conflicts.set(
@@ -135,11 +134,12 @@ export async function choiceOf(
  * which is no choice of hers, and so no conflict. It is recognised by its date, which lies long
  * before the head that she wrote with it.
  */
-async function withoutDefaults(
+export async function withoutDefaults(
   table: Table,
-  { heads }: Readable,
+  heads: readonly RecordVersion[],
   versions: VersionsByField,
 ): Promise<VersionsByField> {
+  if (heads.length < 2) return versions;
   const isDatedBack = ({ user, writtenAt }: RecordVersion): boolean =>
     heads.some(
       (head) =>

@@ -55,7 +55,8 @@ function hasSameTexts(a: unknown, b: unknown): boolean {
   const ofA = textsOf(a);
   const ofB = textsOf(b);
   const common = Object.keys(ofA).filter((name) => Object.hasOwn(ofB, name));
-  return common.length > 0 ? common.every((name) => ofA[name] === ofB[name]) : isSame(ofA, ofB);
+  if (common.length > 0) return common.every((name) => ofA[name] === ofB[name]);
+  return isSame(ofA, ofB) && sharesValue(a, b);
 }
 
 function textsOf(item: unknown): Record<string, unknown> {

@@ -5,9 +5,10 @@
  *
  * @see SPEC.md D-7
  */
-import { StoreFullError } from "@vclock/sdk";
+import { StoreFullError, TimeoutError } from "@vclock/sdk";
 import type { LocalStatus } from "../../api.js";
 import { failureOf, type Foundation, pacer, type Transaction } from "../../foundation/index.js";
+import { PartlyStoredError } from "../api.js";
 import { type Change, commit, inTransaction, type Prepared, prepareAll } from "./apply.js";
 import { toWrite } from "./requests.js";
 import { areDeletes, atIndex, countKeys, type Store, storeEach, storeTogether } from "./store.js";
@@ -16,6 +17,8 @@ import { areDeletes, atIndex, countKeys, type Store, storeEach, storeTogether } 
 const PART_KEYS = 10_000;
 /** `close` waits for a batch, so it gives up if the servers take nothing for this long. */
 const STALL_MS = 30_000;
+/** A copy whose first connection takes longer counts as offline. */
+const CONNECT_MS = 5_000;
 
 /** As one atomic update if they fit into one, and otherwise like {@link applySeparately}. */
 export function applyBatch(changes: readonly Change[]): Promise<void> {
@@ -85,7 +88,7 @@ async function prepareIfFitting(
 async function canUpload(foundation: Foundation): Promise<boolean> {
   if (!foundation.hasServers) return false;
   const isKnown = ({ online, error }: LocalStatus): boolean => online || error !== undefined;
-  const { online, error } = await foundation.awaitStatus(isKnown, STALL_MS);
+  const { online, error } = await foundation.awaitStatus(isKnown, CONNECT_MS);
   return online && error?.detail !== "quota";
 }
 
@@ -104,10 +107,11 @@ async function storeInParts(transaction: Transaction, changes: readonly Change[]
       stored += part.length;
     }
   } catch (cause) {
+    // A program may answer a `StoreFullError` by passing all records again, in smaller calls.
     if (stored === 0) throw cause;
-    const message = `Only the first ${stored} of ${changes.length} records are stored. ${failureOf(cause).message}`;
+    const message = `Only the first ${stored} of ${changes.length} records are stored`;
     const hint = "Pass the others again when the copy has synced.";
-    throw new StoreFullError(message, { detail: "device-full", applied: "unknown", hint, cause });
+    throw new PartlyStoredError(`${message}. ${failureOf(cause).message}`, stored, { hint, cause });
   }
 }
 
@@ -125,14 +129,18 @@ async function* inParts(all: AsyncIterable<Prepared[]>): AsyncGenerator<Prepared
   if (part.length > 0) yield part;
 }
 
-/** @throws {StoreFullError} */
+/** @throws {TimeoutError} */
 async function awaitRoom(foundation: Foundation): Promise<void> {
-  for (let waiting = Infinity; waiting > PART_KEYS;) {
+  let waiting = Infinity;
+  let stallsAtMs = 0;
+  while (waiting > PART_KEYS) {
     const before = waiting;
-    waiting = (await foundation.awaitStatus(({ pending }) => pending < before, STALL_MS)).pending;
-    if (waiting < before) continue;
-    const message = `The servers have taken none of ${waiting} changes for ${STALL_MS / 1_000} s`;
-    throw new StoreFullError(message, { detail: "device-full" });
+    // Other calls add changes meanwhile, so any decrease counts as progress.
+    waiting = (await foundation.awaitStatus(({ pending }) => pending !== before, STALL_MS)).pending;
+    const { nowMs } = foundation.now();
+    if (waiting < before) stallsAtMs = nowMs + STALL_MS;
+    else if (waiting === before || nowMs > stallsAtMs)
+      throw new TimeoutError(`The servers have taken no change for ${STALL_MS / 1_000} s`);
   }
 }
 

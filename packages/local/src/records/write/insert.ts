@@ -20,7 +20,7 @@ import {
 } from "@vclock/protocol/internal";
 import { RecordExistsError } from "../api.js";
 import { authorField, idIn } from "../model/authors.js";
-import type { AnyRecord } from "../model/decode.js";
+import { type AnyRecord, withoutDefaults } from "../model/decode.js";
 import { EditBase, tick } from "../model/edit-base.js";
 import {
   afterEdits,
@@ -47,6 +47,9 @@ import { update } from "./update.js";
 const UNUSED_ID =
   "the schema's id is not used, and new records get generated ids. " +
   "Pass an id to insert, or leave id out of the schema.";
+const RELOADING =
+  "an upsert has found no record while the collection downloads again, so it counts as an insert. " +
+  "To save a record that is on the screen, use update.";
 
 /** @param inserted gets the new record */
 export function insert(table: Table, given: object, inserted?: (made: AnyRecord) => void): Change {
@@ -85,6 +88,8 @@ export function upsert(table: Table, given: object): Change {
   const asUpdate = update(table, targetOfId(id), given);
   const plan: Change["plan"] = async (now, tableInTransaction, transaction) => {
     if (exists(table, now)) return asUpdate.plan(now, tableInTransaction, transaction);
+    // The id may be a new one, so this must not fail as an update does.
+    if (now.lack === "reloading") warn(table, RELOADING);
     const { content } = await checkNew(tableInTransaction, fields);
     const passed = Object.keys(content).filter((field) => own(fields, field) !== undefined);
     const defaults = Object.keys(content).filter((field) => !passed.includes(field));
@@ -113,14 +118,19 @@ export function copy(table: Table, base: EditBase, given: object): Change {
   const id = (given as { id?: string }).id ?? base.opened.id;
   const plan = async (now: Stored, tableInTransaction: Table): Promise<Plan> => {
     checkAbsent(table, now);
-    const { named } = base;
+    // A user may copy a record just because the servers have rejected it where it was.
+    const named = base.whole(updates.map(({ field }) => field));
     const edits =
       updates.length > 0 ? await editsOfUpdates(tableInTransaction, named, updates, false) : [];
     const edited = new Map([...named, ...afterEdits(named, edits.flat())]);
     const versions = new FieldsView(table, id, edited).versions();
     const content = contentOf(versions);
     valid(await check(tableInTransaction, content));
-    const rivals = valuesInConflict(table, now.key, versions);
+    const rivals = valuesInConflict(
+      table,
+      now.key,
+      await withoutDefaults(tableInTransaction, base.opened.heads, versions),
+    );
     const { stored, isOneKey } = layoutOf(table, content, Object.keys(content));
     const first = planInsert(now, stored, isOneKey && rivals.length === 0).flat();
     const done = (): void => {

@@ -19,13 +19,15 @@ import type { Table } from "../model/table.js";
 
 /** How many records a copy or a client remembers. */
 const RECORDS_MAX = 1_000;
+const JUST_SAVED_MS = 60_000;
 
 interface Recent {
-  /** The tick of the last change. */
+  /** The tick and the time of the last change. */
   readonly at: number;
+  readonly atMs: number;
   /** The versions that its saves have left; `undefined` if the last change was a delete. */
   readonly saved: VersionsByField | undefined;
-  /** After a delete: what `saved` was. */
+  /** After a delete: what was saved just before it. */
   readonly deleted?: VersionsByField | undefined;
 }
 
@@ -36,7 +38,11 @@ export function noteSave(table: Table, id: string, saved: VersionsByField = new 
 }
 
 export function noteDelete(table: Table, id: string): void {
-  note(table, id, { saved: undefined, deleted: recentOf(table, id)?.saved });
+  const { saved, deleted = saved, atMs = 0 } = recentOf(table, id) ?? {};
+  note(table, id, {
+    saved: undefined,
+    deleted: Date.now() - atMs < JUST_SAVED_MS ? deleted : undefined,
+  });
 }
 
 /**
@@ -75,10 +81,10 @@ function recentOf({ store, prefix }: Table, id: string): Recent | undefined {
   return ofStores.get(store)?.get(headKey(prefix, id));
 }
 
-function note({ store, prefix }: Table, id: string, recent: Omit<Recent, "at">): void {
+function note({ store, prefix }: Table, id: string, recent: Omit<Recent, "at" | "atMs">): void {
   const recents = ofStores.get(store) ?? new Map<string, Recent>();
   ofStores.set(store, recents);
   recents.delete(headKey(prefix, id));
-  recents.set(headKey(prefix, id), { ...recent, at: tick() });
+  recents.set(headKey(prefix, id), { ...recent, at: tick(), atMs: Date.now() });
   if (recents.size > RECORDS_MAX) recents.delete(recents.keys().next().value as string);
 }

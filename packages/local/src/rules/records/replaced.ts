@@ -9,14 +9,15 @@
  * @see SPEC.md C-6
  */
 import { hashOf, type Value } from "@vclock/protocol";
-import { type DatedValue, fingerprintOfValue } from "@vclock/protocol/internal";
+import { type DatedValue, fingerprintOfValue, mayBeHead } from "@vclock/protocol/internal";
 import { groupBy } from "../../device/group-by.js";
 import type { Change, Replaced, Row, StateChanges } from "../../device/state.js";
 import { encodeValue, isSameValue, withRealDots } from "../../device/view.js";
 import { hasHead, headFinder } from "./collections.js";
 
-/** For each row. */
+/** For a field, and for a head, which has the removals of all fields and members. */
 const REPLACED_MAX = 12;
+const REMOVED_MAX = 64;
 
 /**
  * @param before by head and key: the rows that a pull has changed, as they were before it
@@ -64,7 +65,8 @@ function remember(delta: StateChanges, key: string, more: Replaced[], nowMs: num
   const share = ([, writtenAtMs, replacedAtMs]: Replaced): number =>
     (replacedAtMs - writtenAtMs) / Math.max(1, nowMs - writtenAtMs);
   const all = [...more, ...(delta.row(key).replaced ?? [])];
-  delta.setRow(key, { replaced: all.sort((a, b) => share(b) - share(a)).slice(0, REPLACED_MAX) });
+  const max = mayBeHead(key) ? REMOVED_MAX : REPLACED_MAX;
+  delta.setRow(key, { replaced: all.sort((a, b) => share(b) - share(a)).slice(0, max) });
 }
 
 function hashValue(key: string, value: Value): number {

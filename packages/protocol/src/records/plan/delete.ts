@@ -12,6 +12,7 @@ import {
   type KeptValue,
   keptValues,
   liveValues,
+  MARGIN_MS,
 } from "../deletes.js";
 import { among, isSameData } from "../field-values.js";
 import { fieldOfKey, isWholeRecord, valueOfVersion } from "../layout.js";
@@ -110,8 +111,7 @@ export function planRestore(
   nowMs: number,
   isOwnEdit: (kept: DatedValue) => boolean,
 ): Requests {
-  // The editor's rescue has not come yet, or may not have seen all deletes.
-  if (now.state !== "live" || now.deletes.length > 1) return planUndo(now, nowMs);
+  if (!isKeptByEdit(now)) return planUndo(now, nowMs);
   const live = liveValues(now);
   const mayBeMissed = (kept: KeptValue): boolean => {
     const survivors = live.filter(({ key }) => key === kept.key);
@@ -121,6 +121,22 @@ export function planRestore(
     return isLater || !kept.wasShown || isOwnEdit(kept);
   };
   return withoutDeletes(now, planWriteBack(keptValues(now).filter(mayBeMissed), { nowMs }));
+}
+
+/**
+ * Whether the record still has the deleted versions, or a rescue's copies of them. It has not if
+ * the rescue is still to come or may have missed a delete, or if Bob has inserted the same id.
+ */
+function isKeptByEdit(now: StoredRecord): boolean {
+  if (now.state !== "live" || now.deletes.length > 1) return false;
+  // An edit of a record that is one key has all fields, and needs no rescue.
+  if (now.isOneKey === true) return true;
+  const isFrom = (kept: DatedValue, { key, value, atMs }: DatedValue): boolean =>
+    key === kept.key &&
+    isSameData(value, kept.value) &&
+    (atMs === kept.atMs || Math.abs(kept.atMs - MARGIN_MS - atMs) < MARGIN_MS / 2);
+  const live = liveValues(now);
+  return keptValues(now).some((kept) => live.some((each) => isFrom(kept, each)));
 }
 
 /** The deletes go last, because they have the values if a request before that fails. */
