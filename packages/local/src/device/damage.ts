@@ -7,7 +7,7 @@ import { isWithin } from "@vclock/protocol/internal";
 import type { Pair } from "./key-order.js";
 import type { Meta } from "./meta.js";
 import { restored } from "./outbox/restore.js";
-import { reject } from "./outbox/outcome.js";
+import { rejectWithDependents } from "./outbox/outcome.js";
 import type { Rules } from "./rules.js";
 import { type StateChanges, type Failure, groupsOf, isEdited, type Row } from "./state.js";
 import { dotsOf } from "./view.js";
@@ -71,8 +71,8 @@ export function recover(delta: StateChanges, { loss, push }: Damage): void {
     delta.setMeta({ push: Math.min(push, delta.meta.push), flight: undefined, serial });
   }
   restored(delta);
-  for (const group of Array.from(groupsOf(delta.unsent())))
-    if (group.length < group[0].group[1]) reject(delta, group, INCOMPLETE);
+  const incomplete = [...groupsOf(delta.unsent())].filter((each) => each.length < each[0].group[1]);
+  rejectWithDependents(delta, incomplete, INCOMPLETE);
   if (loss >= Loss.members) delta.rules.afterDamage(delta, INCOMPLETE);
 }
 

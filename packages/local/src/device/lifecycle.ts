@@ -5,7 +5,7 @@ import { firstMeta } from "./meta.js";
 import { bytesOf, findSizeError } from "./outbox/check.js";
 import { repair } from "./outbox/restore.js";
 import { separateUnsent } from "./outbox/merged.js";
-import { reject } from "./outbox/outcome.js";
+import { rejectWithDependents } from "./outbox/outcome.js";
 import { type StateChanges, groupsOf, NO_ROW } from "./state.js";
 
 const DESTROYED_MAX = 8;
@@ -16,13 +16,13 @@ export function open(delta: StateChanges, valueBytesMax: number): void {
   const receipts = changes.flatMap(({ receipt }) => receipt ?? []);
   const confirmed = CausalContext.of(delta.meta.confirmed, receipts).ceiling();
   if (!confirmed.equals(delta.meta.confirmed)) delta.setMeta({ confirmed });
-  for (const group of groupsOf(changes)) {
-    const [first] = group;
+  for (const [first] of groupsOf(changes))
     if (first.amount !== undefined && first.id === undefined)
       delta.setChange(first, { id: `${delta.meta.writer}.${first.serial}` });
+  for (const group of groupsOf(changes)) {
     const excess = findSizeError(bytesOf(group), valueBytesMax);
-    if (excess !== undefined && first.receipt === undefined)
-      reject(delta, group, failureOf(excess));
+    if (excess !== undefined && group[0].receipt === undefined)
+      rejectWithDependents(delta, [group], failureOf(excess));
   }
   repair(delta);
   separateUnsent(delta);

@@ -96,6 +96,15 @@ export interface Rules {
    */
   afterDrop(delta: StateChanges, group: readonly Change[], error?: Failure): void;
   /**
+   * The device itself has rejected these groups, as when their prefix is revoked. The hook rejects
+   * the unsent groups that are useless without them, such as the edits of a rejected insert.
+   */
+  rejectDependents(
+    delta: StateChanges,
+    groups: readonly (readonly Change[])[],
+    error: Failure,
+  ): void;
+  /**
    * The app has discarded a pending or rejected change, or a lost version.
    *
    * @param dropped for a pending change, its group and those that built on it; otherwise empty

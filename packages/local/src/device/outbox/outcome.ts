@@ -170,14 +170,26 @@ export function reject(delta: StateChanges, given: readonly Change[], error: Fai
   delta.rules.afterDrop(delta, changes, error);
 }
 
+/** Rejects these groups, and then the unsent ones that are useless without them. */
+export function rejectWithDependents(
+  delta: StateChanges,
+  groups: readonly (readonly Change[])[],
+  error: Failure,
+): void {
+  for (const group of groups) reject(delta, group, error);
+  delta.rules.rejectDependents(delta, groups, error);
+}
+
 /** Rejects each unsent group that has one of these keys. */
 export function rejectUnsent(
   delta: StateChanges,
   isMeant: (key: string) => boolean,
   error: Failure,
 ): void {
-  for (const group of Array.from(groupsOf(delta.unsent())))
-    if (group.some(({ key }) => isMeant(key))) reject(delta, group, error);
+  const groups = [...groupsOf(delta.unsent())].filter((group) =>
+    group.some(({ key }) => isMeant(key)),
+  );
+  rejectWithDependents(delta, groups, error);
 }
 
 /**

@@ -19,7 +19,7 @@ import { adoptedMoment } from "../time.js";
 import { isSameValue, withRealDots } from "../view.js";
 import { edit } from "./edit.js";
 import { originalsOf } from "./merged.js";
-import { leave, reject, takeWriter, unsend } from "./outcome.js";
+import { leave, rejectWithDependents, takeWriter, unsend } from "./outcome.js";
 import { inFlight, NUMBERS_PER_MS } from "./push.js";
 import { spansOf } from "./traces.js";
 
@@ -55,6 +55,7 @@ export function noticeRestore(delta: StateChanges, evidence: RestoreEvidence): v
   const isBarrier = (change: Change): boolean =>
     delta.rules.classifyChange(delta, change).isBarrier === true;
   takeWriter(delta, writer);
+  const doubtful: Change[][] = [];
   for (const group of Array.from(groupsOf(delta.unsent()))) {
     const [first] = group;
     if (first.serial > inherited && !first.wasSent) continue;
@@ -65,8 +66,9 @@ export function noticeRestore(delta: StateChanges, evidence: RestoreEvidence): v
     else if (first.atMs > lastMs || group.some(isBarrier)) continue;
     // The servers recognise an increment by its id, so a retry is safe.
     else if (isIncrement) delta.setChange(first, { isRetry: true, isCopied: true });
-    else reject(delta, group, MAYBE_APPLIED);
+    else doubtful.push(group);
   }
+  rejectWithDependents(delta, doubtful, MAYBE_APPLIED);
 }
 
 /** Whether the cut still has a version that the change replaces, so that it was not applied. */
