@@ -1,7 +1,7 @@
 /** Several users of one project. The tests of Vite and of `vc dev` run them as processes. */
 import { spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
-import { readFileSync, writeFileSync } from "node:fs";
+import { readFileSync, renameSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { freePorts } from "@vclock/toolkit/ports";
 import { beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
@@ -175,6 +175,24 @@ describe("the apps of a workspace", () => {
       expect(findStarted(dir)?.url).toBe(url);
       expect(await (await signIn(url)).get("users/ann/port")).toBe(options.port);
     }
+  });
+
+  it("are told where the shared data is when they leave it, and can return", async () => {
+    const root = createProject({ ...APPS, "pnpm-workspace.yaml": "" });
+    const web = join(root, "apps/web");
+    const [webPort, adminPort] = await freePorts(2);
+    const before = await share(web, { port: webPort });
+    await (await signIn(before.url)).update("users/ann/a", 1);
+    await before.close();
+    await share(join(root, "apps/admin"), { port: adminPort });
+
+    const warn = vi.fn();
+    await (await share(web, { port: webPort }, warn)).close();
+    const own = folderOf(web);
+    expect(warn.mock.lastCall?.[0]).toContain(`is still in ${before.folder}`);
+    expect(warn.mock.lastCall?.[0]).toContain(`remove its port, and rename ${own}`);
+    renameSync(own, `${own}-saved`);
+    expect(await (await signIn((await share(web)).url)).get("users/ann/a")).toBe(1);
   });
 
   it("still share after a start at a port that is in use", async () => {

@@ -19,10 +19,6 @@ import { withStartLock } from "./start-lock.js";
 
 const CHECK_MS = 500;
 
-const OWN_DATA =
-  "This app has its own data, so it does not share the workspace's. To delete its data and share, stop it and run in its folder: npx vc dev --reset";
-const OWN_PORT =
-  "This app has its own port and data, so it does not share the workspace's. To delete its data and share, stop it, remove its port, and run in its folder: npx vc dev --reset";
 const OTHER_ADDRESS =
   "Development mode has started again at another address. Restart this process.";
 const OTHER_ACCESS =
@@ -45,8 +41,23 @@ export async function shareDevMode(
   if (options.memory) return withStartLock(folder, () => startDevMode(dir, options, warn));
   const part = await withStartLock(folder, () => joinOrStart({ dir, folder, warn }, options));
   const place = { dir, folder: part.mode.folder ?? folder, warn };
-  if (place.folder !== workspaceFolderOf(dir)) warn(options.port ? OWN_PORT : OWN_DATA);
+  if (place.folder !== workspaceFolderOf(dir)) warn(describeOwnData(place, options));
   return new SharedMode(place, options.port, part);
+}
+
+/** An app that has used the shared data before would otherwise seem to have lost it. */
+function describeOwnData({ dir, folder }: Place, { port }: DevOptions): string {
+  const shared = workspaceFolderOf(dir);
+  const own = port ? "port and data" : "data";
+  const stop = port ? "stop this app, remove its port," : "stop this app";
+  const sentences = [`This app has its own ${own}, so it does not share the workspace's.`];
+  if (existsSync(join(shared, DATA)))
+    sentences.push(`Any data that it has shared before is still in ${shared}.`);
+  sentences.push(
+    `To use the shared data, ${stop} and rename ${folder}.`,
+    "To delete that folder instead, run in the app's folder: npx vc dev --reset",
+  );
+  return sentences.join(" ");
 }
 
 interface Place {
