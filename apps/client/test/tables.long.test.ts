@@ -80,6 +80,17 @@ describe("a file with _id", () => {
     expect((await run(prefix, table)).stdout).toContain("1 had the same values");
     expect((await replace(prefix, table)).stdout).toContain("2 had the same values");
     expect(await all(prefix)).toEqual(records);
+    expect((await replace(prefix, "_id,n\nb,3")).stderr).toContain("may now be there twice");
+    for (const { id } of records) await openCollection(client, prefix).delete(id);
+    expect((await replace(prefix, "_id,n\nb,3")).stderr).not.toContain("twice");
+  });
+
+  it("gets new ids if two rows have the same one", async () => {
+    expect((await run("twice/", "_id,n\nz,0")).stderr).not.toContain("_id");
+    expect((await run("twice/", TWICE)).stderr).toContain('Several rows have the same "_id"');
+    expect((await run("twice/", TWICE)).stdout).toContain("2 had the same values");
+    expect(await all("twice/")).toMatchObject([{ _id: "a" }, { _id: "a" }, { id: "z" }]);
+    expect((await run("strict/", TWICE, "--id", "_id")).stderr).toContain('the id "a", too');
   });
 
   it("otherwise has its ids there, except in a copy", async () => {
@@ -98,6 +109,23 @@ it("an import warns of a space that does not exist", async () => {
   const into = async (id: string) => (await replace(`spaces/{app:ann/${id}}/t/`, "id\n1")).stderr;
   expect(await into("k3")).not.toContain("The space");
   expect(await into("k4")).toContain("The space spaces/{app:ann/k4}/ did not exist");
+});
+
+it.each([
+  ["spaces/{ann/abc}/cards/", true],
+  ["spaces/app:ann/abc/cards/", true],
+  ["spaces/{app:ann/abc}cards/", true],
+  ["teams/{ann/abc}/cards/", true],
+  ["spaces/", false],
+  ["users/ann/cards/", false],
+])("an import into %s warns of a mistyped space: %s", async (prefix, warns) => {
+  expect((await replace(prefix, "id\n1")).stderr.includes("is not in a space")).toBe(warns);
+});
+
+it("an import gives the command for a null in quotes", async () => {
+  const { stderr } = await replace("nulls/", 'id,s\na,"NULL"', "--null", "NULL");
+  expect(stderr).toContain('Cells with "NULL" in quotes were imported as strings.');
+  expect(stderr).toContain(`--records nulls/ --null NULL --null '"NULL"' --existing replace`);
 });
 
 // On macOS, .ci/install leaves LibreOffice out.

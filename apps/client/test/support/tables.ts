@@ -4,13 +4,15 @@ import { join } from "node:path";
 import { Readable } from "node:stream";
 
 import { type TableOptions, tableOptionsOf } from "../../src/import/tables/options.js";
-import { type Plan, planImport } from "../../src/import/tables/plan.js";
+import { type Plan, planFile } from "../../src/import/tables/plan.js";
+import { readTableFile } from "../../src/import/tables/table-file.js";
 
 export type Flags = Parameters<typeof tableOptionsOf>[0];
 
-export function plan(file: string | Buffer, flags: Flags = {}): Promise<Plan> {
+export async function plan(file: string | Buffer, flags: Flags = {}): Promise<Plan> {
   const options = tableOptionsOf({ records: "t/", ...flags }) as TableOptions;
-  return planImport(Readable.from([Buffer.from(file)]), options);
+  const chunks = Readable.from([Buffer.from(file)]);
+  return planFile(await readTableFile(chunks, new AbortController().signal), options);
 }
 
 export async function records(

@@ -34,6 +34,8 @@ const BOOLEANS: ReadonlyMap<string, boolean> = new Map([
 const SHORT_YEARS = "Years of two digits were read as 1969 to 2068.";
 const UNKNOWN_ZONE =
   "Some dates have text in parentheses, which was ignored, so their times are local. Write a time zone as an offset, such as (GMT+2).";
+/** The end of `08:00 CEST` or `08:00+02:00[Europe/Berlin]`. */
+const ZONE_NAME = /(?: [A-Z]{3,5}|\[[\w/+-]{1,40}\])$/;
 
 type Parser = (text: string, conventions: Conventions, notes: Notes) => unknown;
 
@@ -109,6 +111,10 @@ function parseDateCell(text: string, order: DateOrder | undefined, notes: Notes)
   if (hasUnknownZone(text)) notes.add(UNKNOWN_ZONE);
   const ms = parseDate(text, order);
   if (ms !== undefined) return new Date(ms);
+  if (parseDate(text.trim().replace(ZONE_NAME, ""), order) !== undefined) {
+    const hint = "Write the zone only as an offset, such as +02:00.";
+    throw new UsageError(`${quoted(text)} ends with an unknown time zone`, hint);
+  }
   const full = withFullYear(text) ?? text;
   const isInAnOrder = (parseDate(full, "dmy") ?? parseDate(full, "mdy")) !== undefined;
   if (isInAnOrder && order !== undefined && parseDate(full, order) === undefined) {

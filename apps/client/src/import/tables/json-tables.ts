@@ -40,7 +40,7 @@ export function jsonTables(file: TableFile, options: TableOptions, notes: Notes)
   if (wrapped[0] !== undefined) {
     const { line, name } = wrapped[0];
     notes.add(
-      `Line ${line} has a table within a record. To import its rows instead, add:  --table ${quoted(name)}`,
+      `Line ${line} has a table within a wrapper. The wrappers were imported as records, and not the rows. To import the rows, delete these records and add:  --table ${quoted(name)}`,
     );
   }
   if (members === undefined || !members.every(({ isArray }) => isArray)) {

@@ -59,6 +59,8 @@ export interface TableOptions extends Omit<TableFlags, "records" | "type" | "hea
   readonly types: ReadonlyMap<string, ColumnType>;
   readonly header: number | undefined;
   readonly footer: number | undefined;
+  /** For a plan that only looks up its ids, and is not written. It has no flag. */
+  readonly allowsRepeatedIds?: boolean;
   /** Whether `_id` and the notations of MongoDB are plain data. It has no flag. */
   readonly ignoresMongo?: boolean;
 }

@@ -21,7 +21,7 @@ import { lostDigitsNote } from "./numbers.js";
 import { checkFormat, type TableOptions } from "./options.js";
 import { checkIdNotRounded } from "./resaved.js";
 import { type Survey, surveyOf } from "./survey.js";
-import { readTableFile, type TableFile } from "./table-file.js";
+import type { TableFile } from "./table-file.js";
 import { meantCells, quoted, RowChecks, type Table, type TableRow, UNNAMED } from "./table.js";
 
 /** One atomic update has at most 999 keys, and one is the head. */
@@ -65,14 +65,6 @@ export interface PlannedRecord {
   readonly cells: ReadonlyMap<string, unknown>;
 }
 
-/** Reads a file, and plans it without a look at the stored records. */
-export async function planImport(
-  chunks: AsyncIterable<Uint8Array>,
-  options: TableOptions,
-): Promise<Plan> {
-  return planFile(await readTableFile(chunks, undefined), options);
-}
-
 /** @throws UsageError naming the lines of bad rows */
 export async function planFile(file: TableFile, options: TableOptions): Promise<Plan> {
   const checks = new RowChecks();
@@ -94,12 +86,9 @@ export async function planFile(file: TableFile, options: TableOptions): Promise<
   for (const survey of surveys) {
     const layout = layoutOf(survey, options, notes);
     const collection = collectionOf(survey, layout, options, notes);
-    newIds += await checkRecords(
-      collection,
-      layout.isIdText && options.resaved === undefined,
-      checks,
-    );
+    newIds += await checkRecords(collection, layout, options, checks);
     collections.push(collection);
+    for (const text of survey.table.quotedNulls ?? []) likelyNulls.add(text);
     for (const name of collection.columns) {
       const { tooPrecise } = survey.column(name);
       if (tooPrecise !== undefined) notes.add(lostDigitsNote(tooPrecise));
@@ -219,7 +208,8 @@ function collectionOf(
 /** @returns how many records have new ids */
 async function checkRecords(
   { prefix, records }: CheckedCollection,
-  mayBeRounded: boolean,
+  { isIdText }: Layout,
+  { resaved, allowsRepeatedIds }: TableOptions,
   checks: RowChecks,
 ): Promise<number> {
   const seen = new SeenIds();
@@ -227,8 +217,8 @@ async function checkRecords(
   for await (const { line, id, isNewId, fields } of records(checks)) {
     if (isNewId) newIds += 1;
     checks.attempt(line, () => {
-      if (mayBeRounded) checkIdNotRounded(id);
-      seen.add(id, line);
+      if (isIdText && resaved === undefined) checkIdNotRounded(id);
+      if (!allowsRepeatedIds) seen.add(id, line);
       checkStorable(headKey(prefix, id), fields);
     });
   }

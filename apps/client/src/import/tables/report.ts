@@ -37,7 +37,7 @@ export function tableReport(
     // With the types, or this command would undo the one above.
     const withNulls = { ...typed, null: [...(table.null ?? []), ...plan.likelyNulls] };
     notes.push(
-      `Cells with ${list([...plan.likelyNulls].map(quoted))} were imported as strings.`,
+      `Cells with ${list([...plan.likelyNulls].map(describeNull))} were imported as strings.`,
       `If they stand for no value:  ${replacing(withNulls)}`,
     );
   }
@@ -82,4 +82,8 @@ export function tableReport(
     ],
     exitCode: counts.rejected > 0 ? ExitCode.notAllowed : ExitCode.done,
   };
+}
+
+function describeNull(text: string): string {
+  return text.startsWith('"') ? `${escapeInLine(text)} in quotes` : quoted(text);
 }

@@ -25,7 +25,7 @@ export interface TableFile {
 /** @throws UsageError if it is not text, or too large */
 export async function readTableFile(
   chunks: AsyncIterable<Uint8Array>,
-  signal: AbortSignal | undefined,
+  signal: AbortSignal,
 ): Promise<TableFile> {
   const { isJson, texts } = await openText(chunks);
   const parts: Buffer[] = [];
@@ -38,11 +38,11 @@ export async function readTableFile(
   return { isJson, bytes: Buffer.concat(parts.splice(0)), texts: (of) => textsOf(of, signal) };
 }
 
-async function* textsOf(bytes: Buffer, signal: AbortSignal | undefined): AsyncGenerator<string> {
+async function* textsOf(bytes: Buffer, signal: AbortSignal): AsyncGenerator<string> {
   const decoder = new StringDecoder();
   for (let at = 0; at < bytes.length; at += PART_BYTES) {
     if (at > 0) await setImmediate();
-    if (signal?.aborted) throw interrupted();
+    if (signal.aborted) throw interrupted();
     yield decoder.write(bytes.subarray(at, at + PART_BYTES));
   }
 }

@@ -37,6 +37,10 @@ import { readTableFile } from "./table-file.js";
 
 const AT_ONCE = 128;
 const REJECTED_SHOWN_MAX = 20;
+/** Below the usual prefix of spaces, or with a slash in braces. */
+const LIKE_A_SPACE = /^spaces\/.|\{[^{}]*\//;
+const NO_SPACE =
+  "This prefix is not in a space. In a space, it has the form spaces/{app:ann/k3q9x7}/cards/.";
 
 type Outcome = "written" | "unchanged" | "kept";
 
@@ -110,7 +114,7 @@ export class TableImporter {
   /** It is no error, because a script may import the records before it adds the members. */
   async #notesOnSpace(prefix: string): Promise<string[]> {
     const space = spaceKeyOf(prefix)?.space;
-    if (space === undefined) return [];
+    if (space === undefined) return LIKE_A_SPACE.test(prefix) ? [NO_SPACE] : [];
     const state = await repeated(() => lookUpSpace(this.#client, space));
     const name = `The space ${escapeInLine(space)}`;
     if (state === "deleted") return [`${name} is deleted, so no member can read these records.`];

@@ -18,6 +18,8 @@ export interface Table {
   readonly rows: (checks?: RowChecks) => AsyncIterable<TableRow>;
   /** The rows below the table, such as a total. They are no records. */
   readonly footer?: readonly TableRow[];
+  /** The texts of `--null` that rows read so far have as strings in quotes, with the quotes. */
+  readonly quotedNulls?: ReadonlySet<string>;
 }
 
 export interface Column {

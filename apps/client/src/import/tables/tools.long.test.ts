@@ -210,6 +210,15 @@ describe("dates", () => {
     expect(await notes(file)).toBe("");
   });
 
+  it.each(["2031-06-02 08:00 CEST", "2031-06-02T08:00+02:00[Europe/Berlin]"])(
+    "are refused with a hint about the zone: %s",
+    async (cell) => {
+      await expect(plan(`id,at:date\na,${cell}`)).rejects.toMatchObject({
+        hint: expect.stringContaining("as an offset"),
+      });
+    },
+  );
+
   it("get a note for a zone that has only a name", async () => {
     expect(await notes("id,at:date\na,2031-06-02 08:00 (CEST)")).toContain("times are local");
   });
@@ -227,7 +236,7 @@ it("a second table is named by its line", async () => {
 
 it("--table takes a table of phpMyAdmin, and a note says so", async () => {
   const file = sample("wrapped.json").toString();
-  expect(await notes(file)).toMatch(/^Line 2 .* --table "tools"$/);
+  expect(await notes(file)).toMatch(/^Line 2 .* wrappers were imported .* --table "tools"$/);
   expect(await records(file, { table: "tools" })).toEqual([
     { id: "1", name: "saw" },
     { id: "2", name: "drill" },
@@ -238,7 +247,7 @@ it("--table takes a table of phpMyAdmin, and a note says so", async () => {
 it("--null applies to cells in quotes, and must name the quotes of a string", async () => {
   const file = '"id","a","n:number"\n"1","-","-"';
   expect(await records(file, { null: ["-"] })).toEqual([{ id: "1", a: "-" }]);
-  expect(await notes(file, { null: ["-"] })).toContain(`--null '"-"'`);
+  expect([...(await plan(file, { null: ["-"] })).likelyNulls]).toEqual(['"-"']);
   expect(await records(file, { null: ['"-"'] })).toEqual([{ id: "1" }]);
 });
 

@@ -85,8 +85,9 @@ export async function csvTable(file: TableFile, given: TableOptions, notes: Note
   }
   const isTyped = [...columns.values()].some(({ type }) => type !== undefined);
   const footer = await footerOf({ rows: bodyRows, width, isTyped }, options.footer, notes);
+  const quotedNulls = new Set<string>();
   const read = (row: Row, checks: RowChecks): TableRow | undefined =>
-    checks.row(row.line, () => contentOf(row, header, layout, options, notes));
+    checks.row(row.line, () => contentOf(row, header, layout, options, quotedNulls));
 
   async function* rows(checks = new RowChecks()): AsyncGenerator<TableRow, void> {
     let hasNoted = options.footer === 0 || isTyped || width === 1;
@@ -103,7 +104,7 @@ export async function csvTable(file: TableFile, given: TableOptions, notes: Note
     }
   }
   const footerRows = footer.flatMap((row) => read(row, new RowChecks()) ?? []);
-  return { separator: layout.separator, columns, rows, footer: footerRows };
+  return { separator: layout.separator, columns, rows, footer: footerRows, quotedNulls };
 }
 
 function checkNotDrawn(sample: string, { header }: TableOptions): void {
@@ -182,7 +183,7 @@ function contentOf(
   header: Header,
   layout: CsvLayout,
   options: TableOptions,
-  notes: Notes,
+  quotedNulls: Set<string>,
 ): RowContent {
   checkWidth(row, header);
   const isFromMongo = header.columns.has("_id") && !options.ignoresMongo;
@@ -200,7 +201,7 @@ function contentOf(
     const unwrapped = wrapped?.[1] ?? (isFromMongo ? wrapped?.[2] : undefined);
     if (unwrapped !== undefined) (meanings ??= new Map()).set(name, unwrapped);
     const type = options.types.get(name) ?? header.columns.get(name)?.type ?? "string";
-    if (options.null && isNull(cell, row.isQuoted[at] === true, type, options.null, notes))
+    if (options.null && isNull(cell, row.isQuoted[at] === true, type, options.null, quotedNulls))
       (meanings ??= new Map()).set(name, undefined);
     else if (row.isQuoted[at]) continue;
     else if (cell === String.raw`\N` && layout.separator === "\t" && !options.backslashes)
@@ -219,15 +220,13 @@ function isNull(
   isQuoted: boolean,
   type: ColumnType,
   nulls: readonly string[],
-  notes: Notes,
+  quotedNulls: Set<string>,
 ): boolean {
   const inQuotes = `"${cell}"`;
   if (isQuoted && nulls.includes(inQuotes)) return true;
   if (!nulls.includes(cell)) return false;
   if (!isQuoted || !["string", "list", "any"].includes(type)) return true;
-  notes.add(
-    `Cells with ${inQuotes} in quotes were kept. If they stand for no value too, add:  --null '${inQuotes}'`,
-  );
+  quotedNulls.add(inQuotes);
   return false;
 }
 
