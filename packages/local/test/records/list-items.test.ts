@@ -51,9 +51,9 @@ describe.each([...LAYOUTS, { merge: { plan: "fields" } } as const])("with %o", (
     ],
     [
       "renamed in its place",
-      [ticked(ANNS), BOBS],
-      [ticked(C), B],
-      [ticked({ ...ANNS, ...C }), BOBS],
+      [ANNS, BOBS],
+      [{ text: "an egg" }, B],
+      [{ ...ANNS, text: "an egg" }, BOBS],
     ],
     ["removed", [ANNS, BOBS], [B], [BOBS]],
     ["replaced, and had no such field", [ANNS, B], [A, C], [ANNS, C]],
@@ -76,6 +76,7 @@ describe.each([...LAYOUTS, { merge: { plan: "fields" } } as const])("with %o", (
       [B, C].map(ticked),
       [BOBS, C].map(ticked),
     ],
+    ["replaced by one with the same tick", [ticked(ANNS)], [ticked(C)], [ticked(C)]],
     ["one of two that look alike", [ANNS, { ...A, owner: "bob" }], [A], [ANNS]],
   ])("if an item without an id is %s, the earlier list stays", async (_, before, after, shown) => {
     const warned = warnings();

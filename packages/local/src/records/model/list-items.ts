@@ -42,8 +42,7 @@ function isEditedInPlace(edited: Items, earlier: Items): boolean {
   if (edited.length !== earlier.length) return false;
   const changed = [...edited.keys()].filter((at) => !isSameItem(edited[at], earlier[at]));
   const renamed = changed.filter((at) => !hasSameTexts(edited[at], earlier[at]));
-  if (renamed.length > 1 || renamed.some((at) => !sharesValue(edited[at], earlier[at])))
-    return false;
+  if (renamed.length > 1 || renamed.some((at) => !keepsText(edited[at], earlier[at]))) return false;
   const hasMoved = (at: number): boolean =>
     changed.some((from) => isSame(edited[at], earlier[from]));
   return changed.every((at) => own(earlier[at], "id") === undefined && !hasMoved(at));
@@ -59,9 +58,30 @@ function hasSameTexts(a: unknown, b: unknown): boolean {
   return isSame(ofA, ofB) && sharesValue(a, b);
 }
 
-function textsOf(item: unknown): Record<string, unknown> {
+/** "oat milk" is an edit of "milk". "eggs" may be a new item, even if both have `done: false`. */
+function keepsText(edited: unknown, earlier: unknown): boolean {
+  const before = textsOf(earlier);
+  return Object.entries(textsOf(edited)).some(([name, text]) => {
+    const old = own(before, name);
+    return typeof old === "string" && isMostlySame(text, old);
+  });
+}
+
+/** Whether more than half of the shorter text is also at the start or the end of the other. */
+function isMostlySame(a: string, b: string): boolean {
+  const length = Math.min(a.length, b.length);
+  let start = 0;
+  let end = 0;
+  while (start < length && a[start] === b[start]) start++;
+  while (end < length && a.at(-1 - end) === b.at(-1 - end)) end++;
+  return start + end > length / 2;
+}
+
+function textsOf(item: unknown): Record<string, string> {
   const entries = Object.entries(isPlainObject(item) ? item : {});
-  return Object.fromEntries(entries.filter(([, value]) => typeof value === "string"));
+  return Object.fromEntries(
+    entries.flatMap(([name, value]) => (typeof value === "string" ? [[name, value]] : [])),
+  );
 }
 
 function sharesValue(a: unknown, b: unknown): boolean {
