@@ -129,6 +129,15 @@ describe("an unload note", () => {
     await eventually(() => expect(localStorage.length).toBe(0));
   });
 
+  test("makes no conflict with a space that the user has typed before", async () => {
+    const { local, draft, load } = await openSite({ address: { street: "Old" } });
+    draft.set({ address: { street: "Old " } });
+    await draft.save();
+    await unload(local, () => draft.set({ address: { street: "Old M" } }));
+    const { sites } = await load();
+    expect(await sites.get("1")).toEqual({ id: "1", address: { street: "Old M" } });
+  });
+
   test("ends if its value was invalid all along", async () => {
     warnings();
     const { local, draft, load } = await openSite({ title: "m" });

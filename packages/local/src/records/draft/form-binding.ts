@@ -70,7 +70,7 @@ export class FormBinding {
   connect(draft: Draft<Fields>): () => void {
     this.#draft = draft;
     this.#watching?.unsubscribe();
-    // Unlike `subscribe`, this does not report an input that has only lost the focus.
+    // In version 7.77, `subscribe` would report a `reset` with the name of the last input.
     this.#watching = this.#form.watch((values, event) => {
       if (this.#reported.has(values)) return;
       this.#reported.add(values);

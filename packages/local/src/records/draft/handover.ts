@@ -18,6 +18,7 @@ import { check } from "../model/schema.js";
 import { declaredFields, type Table, warn } from "../model/table.js";
 import { isSame } from "../model/values.js";
 import { apply, type Change } from "../write/apply.js";
+import type { FieldUpdate } from "../write/edits.js";
 import { save } from "../write/update.js";
 import { storeValid } from "./store-valid.js";
 
@@ -181,14 +182,20 @@ function redo(table: Table, { id, seen }: Unsaved, edits: readonly UnsavedEdit[]
     // The schema may have trimmed or completed what the user has typed.
     const has = (field: string, value: unknown): boolean =>
       current !== undefined && [stored, record].some((each) => isSame(own(each, field), value));
-    const [first, ...others] = edits
-      .filter(({ field, value }) => !has(field, value))
-      .map(({ field, value, inFlight }) => {
-        const isOwn = [own(seen, field), ...inFlight.map((each) => each.value)].some((each) =>
-          has(field, each),
-        );
-        return { field, value, base: (isOwn && current) || before, followsEdit: true };
-      });
+    // In an object that merges, a keystroke that the schema trims is not even written.
+    const shows = async (field: string, value: unknown): Promise<boolean> => {
+      if (has(field, value)) return true;
+      const checked = await check(tableInTransaction, patched(stored, { [field]: value }));
+      return checked.type === "valid" && isSame(own(checked.fields, field), own(record, field));
+    };
+    const updates: FieldUpdate[] = [];
+    for (const { field, value, inFlight } of edits) {
+      if (has(field, value)) continue;
+      const known = [own(seen, field), ...inFlight.map((each) => each.value)];
+      const isOwn = (await Promise.all(known.map((each) => shows(field, each)))).includes(true);
+      updates.push({ field, value, base: (isOwn && current) || before, followsEdit: true });
+    }
+    const [first, ...others] = updates;
     if (first === undefined) return { writes: [] };
     const change = save(table, [first, ...others], current ?? before, () => {});
     return change.plan(now, tableInTransaction, transaction);
