@@ -9,7 +9,6 @@ import { InvalidOptionError } from "@vclock/sdk";
 import { checkOptions } from "./check-options.js";
 import type { LocalCollection, StoredRecord } from "./records/api.js";
 import { apply, type Change } from "./records/write/apply.js";
-import type { Plan } from "./records/write/store.js";
 import { applyBatch } from "./records/write/batch.js";
 import { remove } from "./records/write/changes.js";
 import { insert } from "./records/write/insert.js";
@@ -212,8 +211,8 @@ class Adapter {
     const change = insert(this.records.table, row, (made) => (record = made));
     const plan: Change["plan"] = async (...args) => {
       const planned = await change.plan(...args);
-      const done: Plan["done"] = (...outcome) => {
-        planned.done?.(...outcome);
+      const done = (): void => {
+        planned.done?.();
         insertion.record = record;
       };
       return { ...planned, done };

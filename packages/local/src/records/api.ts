@@ -200,7 +200,9 @@ export interface Draft<T, Input = T> {
   reset(): void;
   /** Calls the listener after each change of the draft. @returns removes the listener */
   subscribe(listener: () => void): () => void;
-  /** Stops following remote changes. It does not save, but `save` still works. */
+  /**
+   * Stops following remote changes. Without `autosave` it does not save, but `save` still works.
+   */
   close(): void;
 }
 
