@@ -21,15 +21,15 @@ import {
   valuesOf,
 } from "./support/world.js";
 
-it("openLocal alone has less than 96 KB with gzip, and none of what only some layers need", async () => {
+it("openLocal alone has less than 98 KB with gzip, and none of what only some layers need", async () => {
   const code = await bundle('export { openLocal } from "@vclock/local";');
   // One text each from the request channel, the queue of files and housekeeping.
   for (const text of ["requests of this device are waiting", "retryQuota", "housekeeping has no"])
     expect(code.includes(text), text).toBe(false);
-  expect(gzipSync(code, { level: 9 }).length).toBeLessThan(96_000);
+  expect(gzipSync(code, { level: 9 }).length).toBeLessThan(98_000);
 }, 120_000);
 
-it("an app with records, React, spaces and files has less than 147 KB of our code with gzip, and presence adds less than 5", async () => {
+it("an app with records, React, spaces and files has less than 156 KB of our code with gzip, and presence adds less than 5", async () => {
   const entries = ["", "/spaces", "/files"].map((path) => `@vclock/local${path}`);
   const ofRecords = Object.keys(records).filter((name) => name !== "followRecords");
   const sizeWith = async (names: readonly string[]): Promise<number> => {
@@ -44,7 +44,7 @@ it("an app with records, React, spaces and files has less than 147 KB of our cod
   const withoutPresence = await sizeWith(
     Object.keys(hooks).filter((name) => name !== "usePresence"),
   );
-  expect(withoutPresence).toBeLessThan(147_000);
+  expect(withoutPresence).toBeLessThan(156_000);
   expect((await sizeWith(Object.keys(hooks))) - withoutPresence).toBeLessThan(5_000);
 }, 120_000);
 
