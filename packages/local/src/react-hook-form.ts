@@ -12,10 +12,15 @@ import { InvalidOptionError } from "@vclock/sdk";
 import { useLayoutEffect, useMemo, useState } from "react";
 import { type FieldValues, useForm, type UseFormProps, type UseFormReturn } from "react-hook-form";
 import type { Draft } from "./records/api.js";
+import { warnIfInCleanup } from "./records/draft/effect-guard.js";
 import { FormBinding } from "./records/draft/form-binding.js";
+import { snapshotOf } from "./records/draft/snapshot.js";
 
 /** The draft has the values, and must keep a field whose input is gone. */
 const TAKEN = ["values", "defaultValues", "resetOptions", "shouldUnregister"] as const;
+
+/** For each result of the hook: the draft of the same render. */
+const drafts = new WeakMap<object, object>();
 
 /**
  * Like `useForm`, with the values of a draft. Each change goes into the draft, and other users'
@@ -44,7 +49,11 @@ export function useDraftForm<T, Input extends FieldValues, Context = unknown, Ou
   if (!("resetDefaultValues" in form))
     throw new InvalidOptionError("useDraftForm needs react-hook-form 7.77 or later");
   const [binding] = useState(() => new FormBinding(form, draft as Draft<Fields>, defaultValues));
-  const [setValues] = useState(() => bindSetValues(form, binding));
+  const [methods] = useState(() => ({
+    getValues: withSnapshots(form.getValues),
+    setValues: bindSetValues(form, binding),
+    reset: guardReset(form),
+  }));
   // Before the effects of children, which may set values. The draft is a new object after each
   // change, but `set` changes only with the record.
   // oxlint-disable-next-line typescript/unbound-method -- the methods of a draft are bound
@@ -54,13 +63,24 @@ export function useDraftForm<T, Input extends FieldValues, Context = unknown, Ou
   const shown = useMemo(
     () => ({
       ...form,
-      setValues,
-      watch: form.watch.bind(form),
+      ...methods,
+      watch: withSnapshots(form.watch),
       register: form.register.bind(form),
     }),
-    [form.formState],
+    [form.formState, draft],
   );
+  drafts.set(shown, draft);
   return shown as unknown as UseFormReturn<Input, Context, Output>;
+}
+
+function withSnapshots<Args extends unknown[]>(read: (...args: Args) => unknown) {
+  return (...args: Args): unknown => snapshotOf(read(...args));
+}
+
+function guardReset(form: UseFormReturn): UseFormReturn["reset"] {
+  return function (this: object, ...args) {
+    if (!warnIfInCleanup(drafts.get(this), "reset")) form.reset(...args);
+  };
 }
 
 /** Version 7.77 empties each input that the values lack, which would remove its field. */
@@ -68,7 +88,7 @@ function bindSetValues(form: UseFormReturn, binding: FormBinding): UseFormReturn
   return (given, options) => {
     const completed = (now: FieldValues): FieldValues => ({
       ...now,
-      ...(typeof given === "function" ? given(now) : given),
+      ...(typeof given === "function" ? given(snapshotOf(now)) : given),
     });
     binding.batch(() => form.setValues(completed, options));
   };

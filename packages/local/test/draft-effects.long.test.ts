@@ -62,22 +62,22 @@ test.each(["owner", "child"] as const)("a reset in the %s loses no keystroke", a
   expect(draft.isDirty).toBe(false);
 });
 
-test.each(["closed", "hidden"])("a save waits until the form is %s", async (state) => {
-  const { draft, type, stored } = await openForm("save", "owner");
-  type("mistake");
-  draft.reset();
-  expect(await stored()).toBe("bread");
-  expect(draft.isDirty).toBe(false);
+test.each(["closed", "hidden"])("a form that is %s saves without a warning", async (state) => {
+  const { type, stored, printed } = await openForm("save", "owner");
   type("rye", state);
   expect(await stored()).toBe("rye");
+  expect(printed).toEqual([]);
 });
 
-test("a child saves, with a warning, because it may be closing", async () => {
-  const { type, stored, printed } = await openForm("save", "child");
-  type("rye", "childless");
-  expect(await stored()).toBe("rye");
-  expect(printed).toEqual([expect.stringContaining("saves each keystroke")]);
-});
+test.each(["owner", "child"] as const)(
+  "a save in the %s warns, and is never dropped",
+  async (place) => {
+    const { type, stored, printed } = await openForm("save", place);
+    type("rye", "childless");
+    expect(await stored()).toBe("rye");
+    expect(printed).toEqual([expect.stringContaining("saves each keystroke")]);
+  },
+);
 
 test("a close does not stop other users' changes", async () => {
   const { cards, page } = await openForm("close", "owner");

@@ -11,6 +11,7 @@ import { describe, expect, onTestFinished, test } from "vitest";
 import { z } from "zod";
 import { useDraft } from "../src/react.js";
 import { collection, type Draft } from "../src/records.js";
+import { warnings } from "./support/cards.js";
 import { fill, type Library, VERSIONS } from "./support/hook-form.js";
 import { eventually, open } from "./support/world.js";
 
@@ -20,7 +21,11 @@ type Values = Record<string, unknown>;
 async function openFormWith(
   { useDraftForm }: Library,
   fields: Values,
-  { autosave = true, more = (_: UseFormReturn): ReactNode => null, options = {} } = {},
+  {
+    autosave = true,
+    more = (_: UseFormReturn, _draft: object): ReactNode => null,
+    options = {},
+  } = {},
 ) {
   const cards = collection(await open(), "a/cards/", { schema: z.looseObject({}) });
   await cards.insert({ id: "1", title: "bread", ...fields });
@@ -28,7 +33,7 @@ async function openFormWith(
   const Fields = ({ draft }: { draft: Draft<Values> }) => {
     const form = useDraftForm(draft, options);
     Object.assign(now, { form, draft });
-    return h("form", null, h("input", form.register("title")), more(form));
+    return h("form", null, h("input", form.register("title")), more(form, draft));
   };
   const Form = () => {
     const draft = useDraft(cards, "1", { autosave });
@@ -181,6 +186,136 @@ describe.each(VERSIONS)("with the $version version", ({ library }) => {
     await eventually(() => expect(input("size").value).toBe(""));
     const submitted = await new Promise((resolve) => void now.form.handleSubmit(resolve)());
     expect(submitted).toEqual({ title: "bread" });
+  });
+
+  test("setValues removes a field that it names as undefined", async () => {
+    const { now, stored } = await openForm({ serves: 4 });
+    now.form.setValues({ serves: undefined });
+    await stored({ serves: undefined });
+  });
+
+  test("a group of checkboxes keeps a member that it does not offer", async () => {
+    const more = ({ register }: UseFormReturn) =>
+      ["a", "b"].map((value) =>
+        h("input", { key: value, type: "checkbox", value, ...register("tags") }),
+      );
+    const { input, stored } = await openForm({ tags: ["b", "z"] }, { more });
+    input("tags").click();
+    await stored({ tags: ["a", "b", "z"] });
+    input("tags").click();
+    await stored({ tags: ["b", "z"] });
+  });
+
+  test("a reset in the cleanup of an effect on the draft waits until the form closes", async () => {
+    const printed = warnings();
+    const useReset = (form: UseFormReturn, draft: object) => {
+      useEffect(() => () => form.reset(), [draft]);
+      return null;
+    };
+    const { now, input, show } = await openForm({}, { autosave: false, more: useReset });
+    for (const title of ["r", "ry", "rye"]) flushSync(() => fill(input("title"), title));
+    expect([input("title").value, now.draft.values["title"]]).toEqual(["rye", "rye"]);
+    expect(printed).toEqual([expect.stringMatching(/reset.*ignored/)]);
+    show("hidden");
+    expect(now.draft.isDirty).toBe(false);
+  });
+
+  test("a new object lacks the number of an empty input", async () => {
+    const more = ({ register }: UseFormReturn) =>
+      h("input", register("to.zip", { valueAsNumber: true }));
+    const { now, stored } = await openForm({}, { more });
+    now.form.setValue("to", { ...now.form.getValues("to"), street: "Quay" });
+    await stored({ to: { street: "Quay" } });
+  });
+
+  describe("ingredients", () => {
+    const flour = { name: "flour", count: 1, sku: "F" };
+    const egg = { name: "egg", count: 2 };
+    async function openRecipe() {
+      const array = {} as ReturnType<Library["useFieldArray"]>;
+      const useRows = ({ control, register }: UseFormReturn) => {
+        Object.assign(array, library.useFieldArray({ control, name: "rows" }));
+        return array.fields.map((row: Values & { id: string }, at) =>
+          h(
+            "p",
+            { key: row.id, title: row["name"] },
+            h("input", register(`rows.${at}.name`, { required: true })),
+            h("input", register(`rows.${at}.count`, { valueAsNumber: true })),
+            h("input", { type: "date", ...register(`rows.${at}.due`) }),
+          ),
+        );
+      };
+      const page = await openForm({ rows: [flour, egg], tags: ["a"] }, { more: useRows });
+      const bobSets = async (...rows: (typeof egg)[]): Promise<void> => {
+        await page.cards.update("1", { rows });
+        await eventually(() => expect(page.input("rows.1.count").value).toBe(`${rows[1].count}`));
+      };
+      return { ...page, array, bobSets };
+    }
+
+    test("half a number stays when another user edits another row", async () => {
+      const { input, bobSets } = await openRecipe();
+      fill(input("rows.0.count"), "1.");
+      await bobSets(flour, { name: "yolk", count: 7 });
+      await eventually(() => expect(input("rows.1.name").parentElement?.title).toBe("yolk"));
+      expect(document.activeElement).toHaveProperty("value", "1.");
+    });
+
+    test.each([
+      ["date", ""],
+      ["number", "1"],
+    ])("a %s input that hides its text stays mounted", async (type, value) => {
+      const { input, bobSets } = await openRecipe();
+      const due = Object.assign(input("rows.0.due"), { type, value });
+      due.focus();
+      await bobSets(flour, { ...egg, count: 7 });
+      expect(document.activeElement).toBe(due);
+    });
+
+    test.each([0, 1])("row %i keeps the focus when all counts double", async (at) => {
+      const { input, bobSets } = await openRecipe();
+      input(`rows.${at}.name`).focus();
+      await bobSets({ ...flour, count: 2 }, { ...egg, count: 4 });
+      expect(document.activeElement).toBe(input(`rows.${at}.name`));
+    });
+
+    test.each(["getValues", "watch"] as const)(
+      "the app may change the result of %s",
+      async (method) => {
+        const { now, array, stored } = await openRecipe();
+        const read = now.form[method] as UseFormReturn["getValues"];
+        expect(read("rows")).toBe(read("rows"));
+        flushSync(() => array.replace(read("rows").reverse()));
+        await stored({ rows: [egg, flour] });
+        flushSync(() => array.update(0, Object.assign(read("rows.0"), { count: 50 })));
+        const { tags } = read();
+        tags.push("b");
+        now.form.setValue("tags", tags);
+        await stored({ rows: [{ ...egg, count: 50 }, flour], tags: ["a", "b"] });
+      },
+    );
+
+    test.each(["setValues", "reset"] as const)(
+      "%s completes only the same rows",
+      async (method) => {
+        const { now, input, stored } = await openRecipe();
+        flushSync(() => now.form[method]({ rows: [{ name: "flour", count: 5 }, { name: "egg" }] }));
+        await stored({ rows: [{ ...flour, count: 5 }, egg] });
+        const rows = [{ name: "rye" }, { name: "salt" }];
+        flushSync(() => now.form[method]({ rows }));
+        await stored({ rows });
+        expect(input("rows.0.count").value).toBe("");
+        expect(input("rows.0.name").parentElement?.title).toBe("rye");
+      },
+    );
+
+    test("an error follows its row", async () => {
+      const { now, bobSets } = await openRecipe();
+      now.form.setError("rows.0.name", { message: "sold out" });
+      await bobSets(egg, flour);
+      const errors = [0, 1].map((at) => now.form.getFieldState(`rows.${at}.name`).error?.message);
+      expect(errors).toEqual([undefined, "sold out"]);
+    });
   });
 
   describe("rows", () => {

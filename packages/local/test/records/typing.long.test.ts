@@ -20,7 +20,7 @@ const Site = z.object({
   title: z.string().min(1).optional(),
   note: text,
   address: z.object({ street: text, city: text }).optional(),
-  rows: z.array(z.object({ text })).optional(),
+  rows: z.array(z.object({ text, count: z.number().optional() })).optional(),
 });
 
 afterEach(() => localStorage.clear());
@@ -63,6 +63,14 @@ test("a row keeps its space when another user adds a row", async () => {
   await eventually(() =>
     expect(draft.values).toEqual({ rows: [{ text: "new" }, { text: "Old " }] }),
   );
+});
+
+test("a row keeps its space when another user changes its count", async () => {
+  const { sites, draft } = await openSite({});
+  draft.set({ rows: [{ text: "Old ", count: 1 }] });
+  await draft.save();
+  await sites.update("1", { rows: [{ text: "Old", count: 2 }] });
+  await eventually(() => expect(draft.values).toEqual({ rows: [{ text: "Old ", count: 2 }] }));
 });
 
 describe.each(LAYOUTS)("with %o, an emptied field that has a conflict", (layout) => {

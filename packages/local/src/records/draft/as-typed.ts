@@ -9,6 +9,7 @@ import { check } from "../model/schema.js";
 import type { Table } from "../model/table.js";
 import { isSame, withPropertiesOf } from "../model/values.js";
 import type { FieldUpdate } from "../write/edits.js";
+import { findRow } from "./find-row.js";
 
 /** What the user has typed, and what the schema makes of it. */
 export interface Typed {
@@ -41,14 +42,17 @@ export async function findTyped(
 /** Works part by part, so that Ann's street keeps its space when Bob changes the city. */
 export function asTyped(stored: unknown, { value, output }: Typed): unknown {
   if (isSame(stored, output)) return value;
-  if (Array.isArray(stored) && Array.isArray(value)) {
+  if (Array.isArray(stored) && Array.isArray(value) && Array.isArray(output)) {
     // Bob or the schema may have moved the rows, so each is found by its content.
-    const padded = value.filter((row) => !isSame(row, trimmed(row)));
-    return stored.map((row: unknown) => {
-      const at = padded.findIndex((each) => isSame(trimmed(each), row));
-      const isOutput = at >= 0 && Array.isArray(output) && output.some((each) => isSame(each, row));
-      return isOutput ? (padded.splice(at, 1)[0] as unknown) : row;
-    });
+    const rows: unknown[] = [...stored];
+    for (const [at, row] of value.entries()) {
+      const saved = trimmed(row);
+      if (isSame(row, saved)) continue;
+      const from = isSame(output[at], saved) ? at : output.findIndex((each) => isSame(each, saved));
+      const to = from < 0 ? undefined : findRow(from, output, stored);
+      if (to !== undefined) rows[to] = asTyped(stored[to], { value: row, output: saved });
+    }
+    return rows;
   }
   if (!isPlainObject(stored) || !isPlainObject(value)) return stored;
   const parts = Object.entries(stored).map(([name, part]) => [

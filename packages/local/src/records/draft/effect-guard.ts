@@ -10,37 +10,40 @@ import { type Table, warn } from "../model/table.js";
 
 const HINT = "The draft is a new object after each change. Depend on its method instead.";
 
+/** Has a draft only while React runs the effects of the render that has replaced it. */
+const replaced = new WeakMap<object, Table>();
+
 export class EffectGuard {
   #rendered: object | undefined;
-  /** Set only while React runs the effects of a render that has replaced this object. */
-  #replaced: object | undefined;
-  /** Whether the cleanups of the children are over, and those beside `useDraft` have started. */
-  #isInOwner = false;
+  #previous: object | undefined;
 
-  startEffects(draft: object | undefined): void {
-    this.#replaced = draft === this.#rendered ? undefined : this.#rendered;
+  startEffects(draft: object | undefined, table: Table | undefined): void {
+    this.endEffects();
+    this.#previous = draft === this.#rendered ? undefined : this.#rendered;
     this.#rendered = draft;
-    this.#isInOwner = false;
+    if (this.#previous && table) replaced.set(this.#previous, table);
     // A hidden component runs no other effects.
     queueMicrotask(() => this.endEffects());
   }
 
-  startOwnCleanups(): void {
-    this.#isInOwner = true;
-  }
-
   endEffects(): void {
-    this.#replaced = undefined;
+    if (this.#previous) replaced.delete(this.#previous);
   }
+}
 
-  /** @param target the object on which the app has called the method */
-  allows(table: Table, target: unknown, method: "save" | "reset" | "close"): boolean {
-    if (target === undefined || target !== this.#replaced) return true;
-    // A child may be unmounting in this very render, and this may be its only save.
-    const isAllowed = method === "save" && !this.#isInOwner;
-    const result = isAllowed ? "With [draft], it saves each keystroke" : "The call is ignored";
-    const what = `the cleanup of an effect has called ${method}() while its draft stays open`;
-    warn(table, `${what}. ${result}. ${HINT}`);
-    return isAllowed;
-  }
+/**
+ * @param draft the object on which the app has called the method
+ * @returns whether the call comes from such a cleanup
+ */
+export function warnIfInCleanup(
+  draft: object | undefined,
+  method: "save" | "reset" | "close",
+): boolean {
+  const table = draft && replaced.get(draft);
+  if (!table) return false;
+  const result =
+    method === "save" ? "With [draft], it saves each keystroke" : "The call is ignored";
+  const what = `the cleanup of an effect has called ${method}() while its draft stays open`;
+  warn(table, `${what}. ${result}. ${HINT}`);
+  return true;
 }

@@ -105,12 +105,14 @@ export class FormBinding {
     });
   }
 
-  /** Takes all that a call changes in the form as one change. */
+  /** Takes all that a call changes in the form as one change. It may remove fields. */
   batch(call: () => void): void {
     if (this.#isWriting) return call();
     this.#update(() => {
+      const before = copyOf(this.#form.getValues());
       call();
-      this.#allToDraft();
+      this.#inputs.refreshRows(before);
+      this.#allToDraft({ removesFields: true });
     });
   }
 
@@ -146,6 +148,7 @@ export class FormBinding {
   #toDraft({ name, type }: FormEvent): void {
     if (name === undefined) return this.#allToDraft();
     const path = name.split(".");
+    if (type !== undefined) this.#inputs.keepUnoffered(path, valueAt(this.#ofDraft, path));
     const now = this.#form.getValues();
     if (type !== undefined) return this.#edit(path, valueAt(now, path));
     // Setting an object may first report a `Controller` inside it.
@@ -183,7 +186,7 @@ export class FormBinding {
     this.#toForm();
   }
 
-  #allToDraft(): void {
+  #allToDraft({ removesFields = false } = {}): void {
     const now = copyOf(this.#form.getValues());
     const changed = namesIn(this.#ofForm, now).filter(
       (field) => !isSameOrBlank(own(this.#ofForm, field), own(now, field)),
@@ -195,11 +198,12 @@ export class FormBinding {
         : this.#draft.isDirty && isSame(this.#defaults, now);
     if (isReset) {
       this.#cancelled = this.#ofDraft;
-      this.#draft.reset();
+      // The form is reset already, so the guard against cleanups must not ignore this call.
+      this.#draft.reset.call(undefined);
     } else
       for (const field of changed) {
         const before = this.#containerAt([field]) ?? own(this.#ofForm, field);
-        const how = { keepsMissing: true };
+        const how = { keepsMissing: !removesFields || own(now, field) !== undefined };
         const value = applyChange(own(this.#ofDraft, field), before, own(now, field), how);
         this.#draft.set({ [field]: restoreDefaults(value) });
       }

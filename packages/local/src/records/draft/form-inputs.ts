@@ -7,8 +7,17 @@
  */
 import { copyOf, type Fields, isPlainObject } from "@vclock/protocol/internal";
 import { isSame } from "../model/values.js";
-import { childOf, isBlank, namesIn, type Path, valueAt, withValueAt } from "./form-values.js";
-import { keepFocus } from "./keep-focus.js";
+import { findRow, movedPath } from "./find-row.js";
+import {
+  childOf,
+  isBlank,
+  isContainer,
+  namesIn,
+  type Path,
+  valueAt,
+  withValueAt,
+} from "./form-values.js";
+import { keepFocus, needsSameInput } from "./keep-focus.js";
 
 export interface FormEvent {
   /** A path, such as `rows.0.text`; `undefined` after a `reset`, among others. */
@@ -26,6 +35,9 @@ export interface LibraryForm {
   };
   getValues(): Fields;
   setValue(name: string, value: unknown): void;
+  getFieldState(name: string): { readonly error?: unknown };
+  setError(name: string, error: object): void;
+  clearErrors(name: string): void;
   resetDefaultValues(values: Fields): void;
   watch(callback: (values: object, event: FormEvent) => void): { unsubscribe(): void };
   subscribe(options: {
@@ -66,12 +78,15 @@ export class FormInputs {
     if (isSame(shown, value) || path.some((step) => SEPARATOR.test(step))) return;
     const steps = namesIn(shown, value);
     const isGroup = isPlainObject(shown) && isPlainObject(value) && !this.kindOf(path);
-    if (isGroup && !steps.some((step) => SEPARATOR.test(step))) {
+    const staysMounted =
+      !isGroup && needsSameInput(path.join(".")) && this.#changesOnlyInputs(path, shown, value);
+    if ((isGroup || staysMounted) && !steps.some((step) => SEPARATOR.test(step))) {
       for (const step of steps)
         this.write([...path, step], childOf(shown, step), childOf(value, step));
       return;
     }
     keepFocus(path.join("."), shown, value);
+    this.#moveErrors(path, shown, value);
     const inputs = this.#changedInputs(path, shown, value);
     // These come first, because emptying one would create a removed object again.
     for (const input of inputs) if (input.kind === "element") this.#set(input.path, input.value);
@@ -86,6 +101,26 @@ export class FormInputs {
       if (!name.startsWith(`${path.join(".")}.`)) continue;
       if (valueAt(this.#form.getValues(), inner) === undefined) this.#set(inner, blank);
     }
+  }
+
+  /** In version 7.77, `setValues` does not update the `fields` of `useFieldArray`. */
+  refreshRows(before: Fields): void {
+    for (const { path, kind, value } of this.#changedInputs([], before, this.#form.getValues()))
+      if (kind === "rows" && value !== undefined) this.#set(path, value);
+  }
+
+  /** A group of checkboxes reports only its ticked boxes. This puts the other members back. */
+  keepUnoffered(path: Path, shown: unknown): void {
+    const refs = valueAt(this.#form.control._fields, [...path, "_f", "refs"]) ?? [];
+    const offered = (refs as HTMLInputElement[])
+      .filter((box) => box.type === "checkbox" && box.isConnected && !box.disabled)
+      .map((box) => box.value);
+    if (offered.length === 0 || !Array.isArray(shown)) return;
+    const ticked = [valueAt(this.#form.getValues(), path) || []].flat();
+    const others = shown.filter(
+      (each) => !offered.includes(String(each)) && !ticked.includes(each),
+    );
+    if (others.length > 0) this.#set(path, [...ticked, ...others]);
   }
 
   /**
@@ -125,6 +160,31 @@ export class FormInputs {
     return values;
   }
 
+  /** Whether no row has moved, and an input can show each new value. */
+  #changesOnlyInputs(path: Path, shown: unknown, value: unknown): boolean {
+    const kind = this.kindOf(path);
+    if (isSame(shown, value) || kind === "element") return true;
+    if (kind === "controlled") return value !== undefined;
+    if (!isContainer(shown) || !isContainer(value)) return false;
+    if (Array.isArray(shown) && Array.isArray(value)) {
+      const hasMoved = shown.some((_, at) => findRow(at, shown, value) !== at);
+      if (hasMoved || shown.length !== value.length) return false;
+    }
+    return namesIn(shown, value).every((step) =>
+      this.#changesOnlyInputs([...path, step], childOf(shown, step), childOf(value, step)),
+    );
+  }
+
+  /** The library keeps the error of a row by its index. */
+  #moveErrors(path: Path, shown: unknown, value: unknown): void {
+    const nameOf = (inner: Path): string => [...path, ...inner].join(".");
+    const moves = listErrors(this.#form.getFieldState(nameOf([])).error, [])
+      .map(([from, error]) => ({ from, to: movedPath(from, shown, value), error }))
+      .filter(({ from, to }) => !isSame(from, to));
+    for (const { from } of moves) this.#form.clearErrors(nameOf(from));
+    for (const { to, error } of moves) if (to) this.#form.setError(nameOf(to), error);
+  }
+
   #isInRow(path: Path): boolean {
     return path.some((_, at) => this.kindOf(path.slice(0, at)) === "rows");
   }
@@ -150,6 +210,12 @@ export class FormInputs {
   #set(path: Path, value: unknown): void {
     this.#form.setValue(path.join("."), copyOf(value));
   }
+}
+
+function listErrors(tree: unknown, path: Path): [Path, object][] {
+  const isError = ["type", "message"].some((name) => typeof childOf(tree, name) === "string");
+  if (isError) return [[path, tree as object]];
+  return namesIn(tree).flatMap((step) => listErrors(childOf(tree, step), [...path, step]));
 }
 
 function blankLike(value: unknown): unknown {

@@ -52,14 +52,14 @@ export function applyChange(
 ): unknown {
   if (now === undefined && how.keepsMissing) return ofDraft;
   if (Array.isArray(now) && Array.isArray(before) && now.length > 0)
-    return originsOf(before, now).map((from, at) => {
+    return originsOf(before, now, how).map((from, at) => {
       const row = childOf(ofDraft, `${from}`);
       if (row !== undefined) return applyChange(row, before[from], now[at], how);
       how.onNewRow?.(now[at]);
       return withoutUnparsed(now[at]);
     });
   if (isSame(before, now)) return ofDraft;
-  if (![ofDraft, before, now].every(isPlainObject)) return now;
+  if (![ofDraft, before, now].every(isPlainObject)) return withoutUnparsed(now);
   const changed = (name: string): unknown =>
     applyChange(own(ofDraft, name), own(before, name), own(now, name), how);
   return Object.fromEntries(namesIn(ofDraft, now).map((name) => [name, changed(name)]));
@@ -69,7 +69,11 @@ export function applyChange(
  * The earlier index of each row, or -1. Actions such as `swap` keep the objects of the rows,
  * `setValue` copies them, and `update` changes one in its place.
  */
-function originsOf(before: readonly unknown[], now: readonly unknown[]): number[] {
+function originsOf(
+  before: readonly unknown[],
+  now: readonly unknown[],
+  how: Replacement,
+): number[] {
   const origins = now.map(() => -1);
   const free = new Set(before.keys());
   const match = (fits: (from: number, at: number) => boolean): void => {
@@ -82,8 +86,25 @@ function originsOf(before: readonly unknown[], now: readonly unknown[]): number[
   };
   match((from, at) => before[from] === now[at]);
   match((from, at) => isSame(before[from], now[at]));
-  if (before.length === now.length) match((from, at) => from === at);
+  if (before.length !== now.length) return origins;
+  // A new row must not be completed with the values of the row that had its place.
+  match((from, at) => from === at && !(how.keepsMissing && isOtherRow(before[from], now[at])));
   return origins;
+}
+
+/**
+ * Without ids, it is another row if a text differs, and at least half of the values that both have.
+ * A resolver may have trimmed or converted the values of the same row.
+ */
+function isOtherRow(before: unknown, now: unknown): boolean {
+  const pair = (name: string): unknown[] => [own(before, name), own(now, name)];
+  const names = namesIn(now).filter((name) => !pair(name).some(isBlank));
+  if (names.includes("id")) return !isSame(own(before, "id"), own(now, "id"));
+  const plain = (value: unknown): unknown =>
+    typeof value === "string" ? value.trim().toLowerCase() : value;
+  const changed = names.map(pair).filter(([a, b]) => !isSame(plain(a), plain(b)));
+  const hasOtherText = changed.some((values) => values.every((each) => typeof each === "string"));
+  return hasOtherText && changed.length * 2 >= names.length;
 }
 
 export function isSameOrBlank(before: unknown, now: unknown): boolean {

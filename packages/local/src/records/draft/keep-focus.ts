@@ -2,9 +2,16 @@
  * When another user changes a row, react-hook-form mounts all rows of that array again. The
  * input in which this user is typing would lose the focus, and their next keystrokes with it.
  */
-import { own } from "@vclock/protocol/internal";
 import { isSame } from "../model/values.js";
-import { childOf, namesIn, type Path } from "./form-values.js";
+import { movedPath } from "./find-row.js";
+import { valueAt } from "./form-values.js";
+import { hidesText, placeCaret, readText, writeText } from "./input-text.js";
+
+/** Whether mounting the rows again could lose what the user is typing in one. */
+export function needsSameInput(name: string): boolean {
+  const input = focusedInputIn(name);
+  return input !== undefined && hidesText(input);
+}
 
 /**
  * Call it before the rows change. Once the focused input is replaced, it focuses the same input of
@@ -13,14 +20,15 @@ import { childOf, namesIn, type Path } from "./form-values.js";
  * @param name of the value that changes, such as `rows`
  */
 export function keepFocus(name: string, before: unknown, after: unknown): void {
-  const input = globalThis.document?.activeElement as HTMLInputElement | null | undefined;
-  const inputName = input?.getAttribute("name");
-  if (!input || !inputName?.startsWith(`${name}.`)) return;
-  const path = movedPath(inputName.slice(name.length + 1).split("."), before, after);
+  const input = focusedInputIn(name);
+  if (input === undefined) return;
+  const oldPath = (input.getAttribute("name") as string).slice(name.length + 1).split(".");
+  const path = movedPath(oldPath, before, after);
   if (path === undefined) return;
 
-  // Inputs for numbers and dates have no selection.
-  const { selectionStart: start, selectionEnd: end } = input;
+  const typed = readText(input);
+  const oldValue = input.value;
+  const keepsValue = isSame(valueAt(before, oldPath), valueAt(after, path));
   const parent = input.form ?? document;
   const observer = new MutationObserver(() => {
     if (document.activeElement === input) return;
@@ -33,30 +41,14 @@ export function keepFocus(name: string, before: unknown, after: unknown): void {
     // The checkboxes of a group share their name.
     const successor = named.find(({ value }) => value === input.value) ?? named[0];
     successor?.focus();
-    if (typeof start === "number") successor?.setSelectionRange(start, end);
+    if (typed === undefined || successor !== document.activeElement) return;
+    if (keepsValue && input.value === oldValue) writeText(successor, typed);
+    placeCaret(successor, typed);
   });
   observer.observe(parent, { childList: true, subtree: true });
 }
 
-function movedPath([step, ...rest]: Path, before: unknown, after: unknown): Path | undefined {
-  if (step === undefined) return [];
-  const areRows = Array.isArray(before) && Array.isArray(after);
-  const moved = areRows ? findRow(Number(step), before, after)?.toString() : step;
-  if (moved === undefined) return undefined;
-  const inner = movedPath(rest, childOf(before, step), childOf(after, moved));
-  return inner && [moved, ...inner];
-}
-
-function findRow(at: number, before: unknown[], after: unknown[]): number | undefined {
-  const row = before[at];
-  const isRow = (each: unknown): boolean => isSame(own(each, "id") ?? each, own(row, "id") ?? row);
-  const found = isRow(after[at]) ? at : after.findIndex(isRow);
-  if (found >= 0) return found;
-  // A row without an id was edited in its place if it keeps a value, and no other row has changed.
-  const isInPlace =
-    own(row, "id") === undefined &&
-    before.length === after.length &&
-    before.every((each, other) => other === at || isSame(each, after[other])) &&
-    namesIn(row).some((name) => isSame(own(row, name), own(after[at], name)));
-  return isInPlace ? at : undefined;
+function focusedInputIn(name: string): HTMLInputElement | undefined {
+  const input = globalThis.document?.activeElement as HTMLInputElement | null | undefined;
+  return input?.getAttribute("name")?.startsWith(`${name}.`) ? input : undefined;
 }

@@ -3,9 +3,8 @@ import { ClosedError } from "@vclock/sdk";
 import { useEffect, useInsertionEffect, useMemo, useSyncExternalStore } from "react";
 import { type Draft, type DraftOptions, type LocalCollection, NoRecordError } from "../api.js";
 import type { Records } from "../collection.js";
-import type { Table } from "../model/table.js";
 import { checkDraftOptions } from "./draft.js";
-import { EffectGuard } from "./effect-guard.js";
+import { EffectGuard, warnIfInCleanup } from "./effect-guard.js";
 
 /**
  * A draft of a record, for a form. `undefined` until the first read, and `null` while there is no
@@ -34,20 +33,17 @@ export function useDraft<T, Input>(
   options: DraftOptions = {},
 ): Draft<T, Input> | null | undefined {
   const { autosave = false } = checkDraftOptions(options);
-  const store = (collection as Records | undefined)?.table.store;
+  const table = (collection as Records | undefined)?.table;
   const source = useMemo(
     () => new DraftSource(collection, id, { autosave }),
-    [store, collection?.prefix, id, autosave],
+    [table?.store, collection?.prefix, id, autosave],
   );
   // React renders the changes of such a store at once, so a controlled input keeps its caret.
   const { draft, error } = useSyncExternalStore(source.subscribe, source.read, source.read);
   const { guard } = source;
-  useInsertionEffect(() => guard.startEffects(draft ?? undefined), [guard, draft]);
-  // React runs all cleanups of a render before its first effect, and this one before the app's.
-  useEffect(() => {
-    guard.endEffects();
-    return () => guard.startOwnCleanups();
-  }, [guard, draft]);
+  useInsertionEffect(() => guard.startEffects(draft ?? undefined, table), [guard, draft]);
+  // React runs all cleanups of a render before its first effect.
+  useEffect(() => guard.endEffects(), [guard, draft]);
   if (error !== undefined) throw error;
   return draft;
 }
@@ -73,7 +69,7 @@ class DraftSource<T, Input> {
     if (collection === undefined || id === undefined) return () => {};
     const show = (draft: Draft<T, Input>): void => {
       this.#draft = draft;
-      this.#methods ??= guardMethods(draft, this.guard, (collection as unknown as Records).table);
+      this.#methods ??= guardMethods(draft);
       this.#state = { draft: viewOf(draft, this.#methods) };
       render();
     };
@@ -112,16 +108,18 @@ class DraftSource<T, Input> {
 
 type GuardedMethods = Pick<Draft<unknown>, "save" | "reset" | "close">;
 
-function guardMethods(draft: GuardedMethods, guard: EffectGuard, table: Table): GuardedMethods {
+function guardMethods(draft: GuardedMethods): GuardedMethods {
   return {
     save() {
-      return guard.allows(table, this, "save") ? draft.save() : Promise.resolve();
+      // A dialog may be closing in this very render, and this may be its only save.
+      warnIfInCleanup(this, "save");
+      return draft.save();
     },
     reset() {
-      if (guard.allows(table, this, "reset")) draft.reset();
+      if (!warnIfInCleanup(this, "reset")) draft.reset();
     },
     close() {
-      if (guard.allows(table, this, "close")) draft.close();
+      if (!warnIfInCleanup(this, "close")) draft.close();
     },
   };
 }
