@@ -309,6 +309,14 @@ describe.each(VERSIONS)("with the $version version", ({ library }) => {
       },
     );
 
+    test("a reset replaces the text of the focused input", async () => {
+      const { now, input, stored } = await openRecipe();
+      input("rows.0.count").focus();
+      flushSync(() => now.form.reset({ rows: [{ name: "flour", count: 5 }, egg] }));
+      await stored({ rows: [{ ...flour, count: 5 }, egg] });
+      expect(input("rows.0.count").value).toBe("5");
+    });
+
     test("an error follows its row", async () => {
       const { now, bobSets } = await openRecipe();
       now.form.setError("rows.0.name", { message: "sold out" });

@@ -39,9 +39,13 @@ export function readText(input: HTMLInputElement): InputText | undefined {
   return found.text === "" ? undefined : found;
 }
 
-/** @param input has the focus */
+/**
+ * Only changes how the value is spelled, because another user or a reset may have replaced it.
+ *
+ * @param input has the focus
+ */
 export function writeText(input: HTMLInputElement, { text }: InputText): void {
-  if (input.value === text) return;
+  if (input.value === text || parse(input.value) !== parse(text)) return;
   if (typeof input.selectionStart === "number") {
     input.value = text;
     return;
@@ -61,4 +65,9 @@ export function placeCaret(input: HTMLInputElement, { start, end }: InputText): 
   selection?.modify("move", "backward", "lineboundary");
   for (let at = 0; at < end; at++)
     selection?.modify(at < start ? "move" : "extend", "forward", "character");
+}
+
+function parse(text: string): number | string {
+  const trimmed = text.trim();
+  return /^-?\d+[.,]?\d*$/.test(trimmed) ? Number(trimmed.replace(",", ".")) : trimmed;
 }

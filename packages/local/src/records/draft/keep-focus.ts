@@ -27,7 +27,6 @@ export function keepFocus(name: string, before: unknown, after: unknown): void {
   if (path === undefined) return;
 
   const typed = readText(input);
-  const oldValue = input.value;
   const keepsValue = isSame(valueAt(before, oldPath), valueAt(after, path));
   const parent = input.form ?? document;
   const observer = new MutationObserver(() => {
@@ -42,7 +41,7 @@ export function keepFocus(name: string, before: unknown, after: unknown): void {
     const successor = named.find(({ value }) => value === input.value) ?? named[0];
     successor?.focus();
     if (typed === undefined || successor !== document.activeElement) return;
-    if (keepsValue && input.value === oldValue) writeText(successor, typed);
+    if (keepsValue) writeText(successor, typed);
     placeCaret(successor, typed);
   });
   observer.observe(parent, { childList: true, subtree: true });
