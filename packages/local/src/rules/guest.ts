@@ -37,8 +37,6 @@ const TOO_LONG: Failure = {
 };
 
 const FILE_KEY = /\{[0-9a-v]{20}\}$/;
-/** If a reference is an object that merges, the key of its file is in a part of its own (C-7). */
-const PART_WITH_KEY = /\}\/\$fields\[.*,"key"\]$/;
 
 /** Returns any other key as it is. */
 export function movedKey(moves: Moves, key: string): string {
@@ -188,7 +186,9 @@ function withMovedFiles(moves: Moves, change: Change): Value | undefined {
   };
   const data = value && unpacked(value);
   visit(data);
-  if (PART_WITH_KEY.test(change.key) && isPlainObject(data) && Array.isArray(data["was"])) {
+  // If a reference is an object that merges, the key of its file is in a part of its own (C-7).
+  const isPartWithKey = change.key.includes("}/$fields[") && change.key.endsWith(',"key"]');
+  if (isPartWithKey && isPlainObject(data) && Array.isArray(data["was"])) {
     data["was"] = data["was"].map(move);
     if ("value" in data) data["value"] = move(data["value"]);
   }

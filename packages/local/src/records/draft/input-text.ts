@@ -69,5 +69,5 @@ export function placeCaret(input: HTMLInputElement, { start, end }: InputText): 
 
 function parse(text: string): number | string {
   const trimmed = text.trim();
-  return /^-?\d+[.,]?\d*$/.test(trimmed) ? Number(trimmed.replace(",", ".")) : trimmed;
+  return /^-?\d+(?:[.,]\d*)?$/.test(trimmed) ? Number(trimmed.replace(",", ".")) : trimmed;
 }
