@@ -1,4 +1,5 @@
 /** The cases that a real Firefox takes minutes for. `@vclock/local` has a test with a real one. */
+import { AsyncLocalStorage } from "node:async_hooks";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { transportFor } from "../platform/web.js";
 
@@ -7,15 +8,22 @@ type Fate = readonly ["open" | "error", number];
 const HELD: Fate = ["open", 60_000];
 const REFUSED: Fate = ["error", 50];
 
+const inAttempt = new AsyncLocalStorage<true>();
 let hosts = 0;
 let url: string;
 
 beforeEach(() => {
   url = `wss://kv${++hosts}.example/app/v1/socket`;
-  vi.useFakeTimers();
+  const real = setTimeout;
+  vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout", "performance"] });
+  const fake = setTimeout;
+  // Other test files share this worker, and the timers of their last connections must not count.
+  vi.stubGlobal("setTimeout", (...args: Parameters<typeof setTimeout>) =>
+    (inAttempt.getStore() ? fake : real)(...args),
+  );
   vi.stubGlobal("navigator", { userAgent: "Gecko/20100101 Firefox/140.0" });
 });
-afterEach(() => void vi.useRealTimers().unstubAllGlobals());
+afterEach(() => void vi.unstubAllGlobals().useRealTimers());
 
 /** Attempts to connect, as a new client each time. @returns which spelling has opened, if any */
 async function attempt(usual: Fate, detour: Fate, timeoutMs = 8_000) {
@@ -37,10 +45,12 @@ async function attempt(usual: Fate, detour: Fate, timeoutMs = 8_000) {
   }
   vi.stubGlobal("WebSocket", FakeSocket);
   const address = { text: url, name: url, url };
-  const link = (await transportFor([address], undefined))(address, [], { take() {} });
-  await vi.advanceTimersByTimeAsync(timeoutMs);
-  await link.close();
-  await vi.advanceTimersByTimeAsync(0);
+  await inAttempt.run(true, async () => {
+    const link = (await transportFor([address], undefined))(address, [], { take() {} });
+    await vi.advanceTimersByTimeAsync(timeoutMs);
+    await link.close();
+    await vi.advanceTimersByTimeAsync(0);
+  });
   expect(vi.getTimerCount()).toBe(0);
   return opened;
 }
