@@ -3,6 +3,7 @@
  * typed space can follow it. In doubt it finds none, rather than a wrong one.
  */
 import { own } from "@vclock/protocol/internal";
+import { isSameItem } from "../model/list-items.js";
 import { isSame } from "../model/values.js";
 import { childOf, namesIn, type Path } from "./form-values.js";
 
@@ -22,10 +23,9 @@ export function movedPath(
 
 export function findRow(at: number, before: unknown[], after: unknown[]): number | undefined {
   const row = before[at];
-  const isRow = (each: unknown): boolean => isSame(own(each, "id") ?? each, own(row, "id") ?? row);
-  if (isRow(after[at])) return at;
+  if (isSameItem(after[at], row)) return at;
   const changed = [...after.keys()].filter((each) => !isSame(before[each], after[each]));
-  const found = changed.find((each) => isRow(after[each]));
+  const found = changed.find((each) => isSameItem(after[each], row));
   if (found !== undefined || own(row, "id") !== undefined) return found;
 
   // If Bob doubles all quantities, the texts still tell the rows apart.

@@ -93,7 +93,7 @@ function originsOf(
 }
 
 /**
- * Without ids, it is another row if a text differs, and at least half of the values that both have.
+ * Rows without ids count as different if a text and at least half of their common fields differ.
  * A resolver may have trimmed or converted the values of the same row.
  */
 function isOtherRow(before: unknown, now: unknown): boolean {

@@ -155,7 +155,7 @@ export async function withoutDefaults(
       isDatedBack(each) && isSame(valueOfVersion(each), own(checked.fields, field));
     chosen.set(
       field,
-      siblings.filter((each, at) => at === 0 || !isDefault(each)),
+      siblings.filter((each) => !isDefault(each)),
     );
   }
   return chosen;

@@ -64,13 +64,8 @@ async function prepareIfFitting(
     if (!(await canUpload(foundation))) foundation.checkRoom(keys, onlyDeletes);
     return false;
   };
-  if (
-    !(await fits(
-      changes.reduce((sum, { keysMin = 0 }) => sum + keysMin, 0),
-      false,
-    ))
-  )
-    return undefined;
+  const keysMin = changes.reduce((sum, change) => sum + (change.keysMin ?? 0), 0);
+  if (!(await fits(keysMin, false))) return undefined;
   const prepared: Prepared[] = [];
   let keys = 0;
   let onlyDeletes = true;
